@@ -3,7 +3,6 @@ package runner
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/hostcheck"
-	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -68,14 +66,7 @@ func (j *Job) hostNeed(ctx context.Context, plugin executor.Plugin, run experime
 	if err != nil {
 		return need, err
 	}
-	nodes, err := node.Describe(ctx, node.Deployment{
-		Dir:       os.TempDir(),
-		Name:      "described",
-		Setup:     setup,
-		Ports:     ports,
-		Provision: plugin.Nodes.Provision,
-		Inside:    plugin.Nodes,
-	})
+	nodes, err := executor.DescribeNodes(ctx, plugin.Nodes, setup, ports, false)
 	for _, n := range nodes {
 		for _, process := range append(slices.Clip(n.Helpers), driver.Process{Command: n.Command}) {
 			if len(process.Command) == 0 {

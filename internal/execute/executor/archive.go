@@ -2,12 +2,15 @@ package executor
 
 import (
 	"context"
+	"encoding/json"
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/execute/scrape"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -18,6 +21,7 @@ type RunWriter interface {
 	ID() int64
 	LoadWriter
 	NoteWriter
+	scrape.Writer
 	// Finish archives how the run ended. The argument `failure` is empty unless the run
 	// failed.
 	Finish(ctx context.Context, state record.State, failure string) error
@@ -46,13 +50,12 @@ type NoteWriter interface {
 	Host(h record.Host) error
 	Clock(c record.Clock) error
 	LostNodes(n int) error // number of nodes that have exited unexpectedly so far
-	Warn(texts ...string) error
-}
-
-// WarningWriter is a RunWriter that archives warnings in structured form. Other writers
-// receive the texts through Warn.
-type WarningWriter interface {
 	AddWarnings(warnings ...record.Warning) error
+	// PhaseValue stores a value, replacing any earlier one of the same phase and name.
+	PhaseValue(v record.PhaseValue) error
+	Profile(p record.Profile) error
+	// ReplaceGuarantees corrects the guarantees with which the run began.
+	ReplaceGuarantees(document json.RawMessage) error
 }
 
 // warnOfRun archives warnings under the name of their run. It drops errors: see RunWriter.
@@ -60,35 +63,12 @@ func warnOfRun(into RunWriter, run experiment.PlannedRun, warnings ...record.War
 	if len(warnings) == 0 {
 		return
 	}
-	named := make([]record.Warning, len(warnings))
-	for i, w := range warnings {
-		named[i] = warning.Named(run.String(), w)
-	}
-	if structured, ok := into.(WarningWriter); ok {
-		_ = structured.AddWarnings(named...)
-		return
-	}
-	_ = into.Warn(warning.Texts(named)...)
-}
-
-// PhaseValueWriter is a RunWriter that archives values that are measured once per phase.
-// With other writers, runs have no such values.
-type PhaseValueWriter interface {
-	// PhaseValue stores a value, replacing any earlier one of the same phase and name.
-	PhaseValue(v record.PhaseValue) error
+	named := moreslices.Map(warnings, func(w record.Warning) record.Warning { return warning.Named(run.String(), w) })
+	_ = into.AddWarnings(named...)
 }
 
 // writePhaseValue archives a value of a phase. It drops errors: see RunWriter.
-func writePhaseValue(into RunWriter, v record.PhaseValue) {
-	if w, ok := into.(PhaseValueWriter); ok {
-		_ = w.PhaseValue(v)
-	}
-}
-
-// profileWriter is a RunWriter that archives profiles.
-type profileWriter interface {
-	Profile(p record.Profile) error
-}
+func writePhaseValue(into RunWriter, v record.PhaseValue) { _ = into.PhaseValue(v) }
 
 func (r *running) warn(warnings ...record.Warning) { warnOfRun(r.writer, r.run, warnings...) }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -22,9 +21,7 @@ func CheckFaults(ctx context.Context, r experiment.PlannedRun, plugin protocol.D
 	var described []driver.Node
 	describe := func() (err error) {
 		if described == nil && !setup.External && plugin.Has(driver.CapabilityProvision) {
-			described, err = node.Describe(ctx, node.Deployment{
-				Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes, Disks: r.NeedsDisks(),
-			})
+			described, err = DescribeNodes(ctx, nodes, setup, ports, r.NeedsDisks())
 			if errors.Is(err, node.ErrNoDisks) {
 				return &experiment.Refused{Reason: fmt.Sprintf("%s needs fault-injecting disks: %v", r, err)}
 			}

@@ -59,9 +59,7 @@ func checkLeader(ctx context.Context, r experiment.PlannedRun, plugin protocol.D
 	}
 	finds := plugin.FindsLeader
 	if !setup.External && plugin.Has(driver.CapabilityProvision) {
-		described, err := node.Describe(ctx, node.Deployment{
-			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes,
-		})
+		described, err := DescribeNodes(ctx, nodes, setup, ports, false)
 		if err != nil {
 			return err
 		}
@@ -71,6 +69,13 @@ func checkLeader(ctx context.Context, r experiment.PlannedRun, plugin protocol.D
 		return nil
 	}
 	return r.RefuseTarget(why)
+}
+
+// DescribeNodes returns the nodes of a setup without starting them. `disks` gives them fault-injecting disks.
+func DescribeNodes(ctx context.Context, nodes Provisioner, setup driver.Setup, ports int, disks bool) ([]driver.Node, error) {
+	return node.Describe(ctx, node.Deployment{
+		Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes, Disks: disks,
+	})
 }
 
 // findsLeader reports whether a plugin can identify the leader of nodes that benchctl deploys.

@@ -16,22 +16,13 @@ import (
 
 // This file keeps a data or log directory that fills up from counting against the store.
 
-// spaceWatcher is a Cluster that can watch the file systems of its nodes: see node.Cluster.WatchSpace.
-type spaceWatcher interface {
-	WatchSpace(ctx context.Context) (stop func() []freespace.Low)
-}
-
-var _ spaceWatcher = (*node.Cluster)(nil)
-
-// spaceWatch watches a run's data directories until the first call of `stop`.
-type spaceWatch struct{ stop func() []freespace.Low }
-
-func (r *running) watchSpace(ctx context.Context) spaceWatch {
-	cluster, ok := r.deployment.cluster.(spaceWatcher)
-	if !ok {
-		return spaceWatch{func() []freespace.Low { return nil }}
+// watchSpace watches a run's data directories until the first call of `stop`.
+func (r *running) watchSpace(ctx context.Context) (stop func() []freespace.Low) {
+	cluster, deployed := r.deployment.cluster.(*node.Cluster)
+	if !deployed {
+		return func() []freespace.Low { return nil }
 	}
-	return spaceWatch{sync.OnceValue(cluster.WatchSpace(ctx))}
+	return sync.OnceValue(cluster.WatchSpace(ctx))
 }
 
 // mayBeLackOfSpace reports whether a server that cannot write would explain a failure.
@@ -42,9 +33,9 @@ func mayBeLackOfSpace(f record.Failure, faulty bool) bool {
 
 // checkSpace stops the watch, and returns the run's failure. That is the load's `failure`, which may be nil, unless
 // a data or log directory has filled up: then the run fails with that cause.
-func (r *running) checkSpace(ctx context.Context, space spaceWatch, s *sink, failure error) error {
+func (r *running) checkSpace(ctx context.Context, stopWatch func() []freespace.Low, s *sink, failure error) error {
 	troubled := failure != nil && ctx.Err() == nil || s.troubled || len(r.losses.Warnings()) > 0
-	for _, low := range space.stop() {
+	for _, low := range stopWatch() {
 		part := "data"
 		remedy := usererr.FreeDataDir
 		if low.OfLog {

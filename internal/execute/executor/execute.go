@@ -63,7 +63,7 @@ type Executor struct {
 	Machine func(ctx context.Context, dataDir string) (record.Environment, error)
 	Fsync   func(dataDir string) (time.Duration, error)             // default: host.Fsync
 	Deploy  func(context.Context, node.Deployment) (Cluster, error) // default: node.Deploy
-	Watch   func(groups ...string) func() *record.Surroundings      // default: machine.Watch
+	Watch   func(groups ...string) func() *record.Surroundings      // default: watchHere
 	// CountsWrites defaults to machine.CountsWrites.
 	CountsWrites func(dataDir string) bool
 	// Sample reports resource usage every second until ctx is done. It covers a cluster
@@ -93,15 +93,11 @@ type Outcome struct {
 // A run whose rate search does not confirm its rate is void too, and is repeated at a lower rate.
 // So is, once and with a longer warm-up, a round in which a measured phase was still improving.
 func (e *Executor) Execute(ctx context.Context, plan *experiment.Plan) (Outcome, error) {
-	return e.execute(ctx, plan, experiment.Earlier{})
+	return e.Resume(ctx, plan, experiment.Earlier{})
 }
 
 // Resume is like Execute, but executes only the incomplete runs of an earlier experiment.
-func (e *Executor) Resume(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier) (Outcome, error) {
-	return e.execute(ctx, plan, earlier)
-}
-
-func (e *Executor) execute(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier) (outcome Outcome, err error) {
+func (e *Executor) Resume(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier) (outcome Outcome, err error) {
 	if err := plan.CheckSecrets(earlier.Missing(plan)); err != nil {
 		return Outcome{}, err
 	}
@@ -245,7 +241,7 @@ func (e *Executor) execution(plan *experiment.Plan, earlier experiment.Earlier) 
 		here.Deploy = deployHere
 	}
 	if here.Watch == nil {
-		here.Watch = machine.Watch
+		here.Watch = watchHere
 	}
 	if here.CountsWrites == nil {
 		here.CountsWrites = machine.CountsWrites

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -41,10 +42,7 @@ func (r *running) distanceToEndpoints(ctx context.Context) (distance time.Durati
 
 // nearestEndpoint returns the round-trip time to the endpoint whose probe ends first, or 0.
 func (r *running) nearestEndpoint(ctx context.Context, from host.Host) (nearest time.Duration) {
-	var addresses []string
-	for _, endpoint := range r.run.Endpoints {
-		addresses = append(addresses, remoteAddress(endpoint))
-	}
+	addresses := moreslices.Map(r.run.Endpoints, remoteAddress)
 	if slices.Contains(addresses, "") {
 		return 0
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // announceStorage shows the risks to the cluster's storage, and warns if a budget applies to the run.
@@ -69,10 +70,10 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 	case err != nil && s.reports < max(p.generators, 1) && r.journal.begun():
 		s.used.Bytes = allowed // a load generator died, so its writes are unknown
 	case err != nil && (s.used.AtBudget || s.stopped):
-		err = safety.GuardStop{Err: a.SuggestLimit(err)}
+		err = usererr.Errorf(safety.ErrGuard, "%w", a.SuggestLimit(err))
 	}
 	if err != nil && s.refused {
-		err = safety.GuardStop{Err: err}
+		err = usererr.Errorf(safety.ErrGuard, "%w", err)
 	}
 	if p.cluster.WriteCost.History {
 		r.execution.spent.Add(a, s.used.Bytes)

@@ -51,38 +51,28 @@ func (f *faults) closeProbe(leader string) {
 	_ = f.probe(ctx, protocol.ProbeClosed, leader) // the outage is already measured
 }
 
-type packetDropper interface{ DropPackets(name string) error }
-
-var _ packetDropper = (*node.Cluster)(nil)
-
 // dropPackets drops the packets of a paused leader, as if its machine had lost power, and returns the fault's detail.
 // If that fails, the detail has the cause, and the results speak of a frozen process.
 func (f *faults) dropPackets(leader string) string {
-	dropper, ok := f.store.cluster.(packetDropper)
-	if !ok {
+	cluster, deployed := f.store.cluster.(*node.Cluster)
+	if !deployed {
 		return ""
 	}
-	err := dropper.DropPackets(leader)
+	err := cluster.DropPackets(leader)
 	if err != nil {
 		return "only frozen: " + protocol.Line(err.Error())
 	}
 	return ramp.PacketsDropped
 }
 
-type bufferLimiter interface {
-	LimitBuffers(names []string) (release func(), err error)
-}
-
-var _ bufferLimiter = (*node.Cluster)(nil)
-
 // limitBuffers keeps loopback's large socket buffers from hiding that some nodes are paused. Where that is
 // impossible, the phase lacks the value metric.SendBuffer, and the results name loopback as a condition.
 func (f *faults) limitBuffers(stage load.Stage, nodes []string) (release func()) {
-	limiter, ok := f.store.cluster.(bufferLimiter)
-	if !ok {
+	cluster, deployed := f.store.cluster.(*node.Cluster)
+	if !deployed {
 		return func() {}
 	}
-	release, err := limiter.LimitBuffers(nodes)
+	release, err := cluster.LimitBuffers(nodes)
 	if err == nil {
 		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.SendBuffer, Value: host.EthernetSendBuffer})
 	}

@@ -432,6 +432,7 @@ func (a fakeArchive) BeginRun(ctx context.Context, r record.Run, phases []record
 // fakeRun stores the archived data of one run. Like the real archive, it accepts nothing
 // more after a call has failed.
 type fakeRun struct {
+	RunWriter // nil: the fakes have no server metrics or profiles, and their guarantees never change
 	*world
 	record.Run
 	phases []record.Phase
@@ -525,9 +526,7 @@ func (r *fakeRun) NodeSecond(s record.NodeSecond) error {
 
 func (r *fakeRun) Client(c record.Client) error { return r.put("client", func() { r.client = c }) }
 
-func (r *fakeRun) Warn(texts ...string) error {
-	return r.put("warning", func() { r.warnings = append(r.warnings, texts...) })
-}
+func (*fakeRun) PhaseValue(record.PhaseValue) error { return nil }
 
 func (r *fakeRun) AddWarnings(warnings ...record.Warning) error {
 	return r.put("warning", func() {

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // faultTarget is the store that a run injects faults into.
@@ -163,21 +164,17 @@ func lacksFor(lacks func(driver.Node) string, n driver.Node, plugin protocol.Des
 	return "the node runs inside the plugin: choose a store whose nodes are processes"
 }
 
-// lacksProcess returns why a node's processes cannot be paused, or "".
-func lacksProcess(n driver.Node) string {
-	if n.Cgroup != "" {
-		return "another program manages the node's processes, so they cannot be paused: use kill or stop instead"
-	}
-	return ""
+// lacksIfManaged returns a check that rejects a node whose processes another program manages.
+func lacksIfManaged(reason string) func(driver.Node) string {
+	return func(n driver.Node) string { return format.If(n.Cgroup != "", reason) }
 }
 
-// lacksHost returns why a node cannot run on its own emulated host, or "".
-func lacksHost(n driver.Node) string {
-	if n.Cgroup != "" {
-		return "another program manages the node's processes and network"
-	}
-	return ""
-}
+// The checks of a node that is to be paused, to run on its own emulated host, or to get a fault-injecting disk.
+var (
+	lacksProcess = lacksIfManaged("another program manages the node's processes, so they cannot be paused: use kill or stop instead")
+	lacksHost    = lacksIfManaged("another program manages the node's processes and network")
+	lacksDisk    = lacksIfManaged("another program manages the node's processes and data")
+)
 
 // onDisks returns a handler that injects a disk fault into each node.
 func onDisks(
@@ -187,14 +184,6 @@ func onDisks(
 		inject := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, diskFault(f)) }
 		return toEach(inject, Cluster.HealDisk)(ctx, t, f, nodes)
 	}
-}
-
-// lacksDisk returns why a node cannot be given a fault-injecting disk, or "".
-func lacksDisk(n driver.Node) string {
-	if n.Cgroup != "" {
-		return "another program manages the node's processes and data"
-	}
-	return ""
 }
 
 // toEach returns a handler that applies the function `do` to all nodes concurrently, and

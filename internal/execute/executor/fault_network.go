@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // links is a deployment's emulated network. Its hosts are the nodes, in order, followed by
@@ -134,10 +135,7 @@ func upTo(n int) []int {
 // partitionOf returns the groups that a fault on the named nodes separates.
 func (t faultTarget) partitionOf(f load.PlannedFault, nodes []string) node.FaultSides {
 	names := t.names()
-	places := make([]int, len(nodes))
-	for i, name := range nodes {
-		places[i] = slices.Index(names, name)
-	}
+	places := moreslices.Map(nodes, func(name string) int { return slices.Index(names, name) })
 	return node.FaultSidesOf(f, places, len(names))
 }
 

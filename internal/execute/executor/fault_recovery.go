@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // recoveryLoader is a Loader that takes part in timing a recovery. *client.Client implements it.
@@ -23,14 +24,11 @@ type recoveryLoader interface {
 }
 
 // loaders returns the load generators of a deployment.
-func (d *deployment) loaders() (all []Loader) {
+func (d *deployment) loaders() []Loader {
 	if len(d.generators) == 0 {
 		return []Loader{d.plugin.Loads}
 	}
-	for _, g := range d.generators {
-		all = append(all, g.Loads)
-	}
-	return all
+	return moreslices.Map(d.generators, func(g loadGenerator) Loader { return g.Loads })
 }
 
 // reportOver waits until the faults of a phase are over, and lets the load generators end it.

@@ -57,7 +57,8 @@ type faultKeeper struct {
 	last record.Fault
 }
 
-func (k *faultKeeper) Fault(f record.Fault) error { k.last = f; return nil }
+func (k *faultKeeper) Fault(f record.Fault) error       { k.last = f; return nil }
+func (*faultKeeper) PhaseValue(record.PhaseValue) error { return nil }
 
 func TestPhasesThatWaitForRecovery(t *testing.T) {
 	const s, ms, never = time.Second, time.Millisecond, time.Hour

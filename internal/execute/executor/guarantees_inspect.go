@@ -3,7 +3,6 @@ package executor
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -20,11 +19,6 @@ import (
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
-
-// guaranteesWriter is a RunWriter that can correct the guarantees with which its run began.
-type guaranteesWriter interface {
-	ReplaceGuarantees(document json.RawMessage) error
-}
 
 // inspectServers records what the user's programs, settings and variables did to the running servers.
 // It fails if the servers have ignored a setting.
@@ -59,15 +53,14 @@ func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 	if overridden && p.guarantees.Durability != driver.DurableMemory {
 		p.weaken(driver.Guarantees{Durability: driver.NotKnown, HeldBy: p.guarantees.HeldBy}, "a preloaded library may have replaced fsync")
 	}
-	writer, canRecord := r.writer.(guaranteesWriter)
-	if !canRecord || len(p.guarantees.Notes) == declared {
+	if len(p.guarantees.Notes) == declared {
 		return nil
 	}
 	document, err := encodeGuarantees(p.guarantees)
 	if err != nil {
 		return err
 	}
-	return writer.ReplaceGuarantees(document)
+	return r.writer.ReplaceGuarantees(document)
 }
 
 // inspect asks the driver about the run's servers, if it can answer.

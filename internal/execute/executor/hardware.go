@@ -3,14 +3,12 @@ package executor
 import (
 	"context"
 	"errors"
-	"os"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/emulate/cgroup"
 	"github.com/benchctl/benchctl/internal/deploy/emulate/syncdelay"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
-	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -48,23 +46,11 @@ func checkWrapping(
 	case r.NodeCores > 0 && !p.LoadIsLocal():
 		return refuse("the load must come from one load generator on this machine")
 	}
-	described, err := node.Describe(ctx, node.Deployment{
-		Dir:       os.TempDir(),
-		Name:      "described",
-		Setup:     setup,
-		Ports:     ports,
-		Provision: nodes.Provision,
-		Inside:    nodes,
-	})
+	described, err := DescribeNodes(ctx, nodes, setup, ports, false)
 	if err != nil {
 		return err
 	}
-	managed := func(n driver.Node) string {
-		if n.Cgroup == "" {
-			return ""
-		}
-		return "another program starts the node's processes"
-	}
+	managed := lacksIfManaged("another program starts the node's processes")
 	for _, n := range described {
 		if lacks := lacksFor(managed, n, plugin); lacks != "" {
 			return refuse(lacks)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -79,10 +80,7 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 		p.archiveMembers(s.writer)
 	}
 	p.injected = s.faults.injectedIn(stage.Name)
-	var faults []record.Fault
-	for _, i := range p.injected {
-		faults = append(faults, i.Fault)
-	}
+	faults := moreslices.Map(p.injected, func(i injection) record.Fault { return i.Fault })
 	value, known, warnings := p.judge(cutOffNodes(stage.Phase, faults, s.readers.nodes, s.leases.pinned, r.Lease))
 	s.warn(inPhase(stage.Name, warnings)...)
 	if known {

@@ -16,21 +16,14 @@ const (
 	diskSizeTimeout = 10 * time.Second
 )
 
-// diskSizer is a Cluster that can measure its nodes' data: see node.Cluster.DiskSize.
-type diskSizer interface {
-	DiskSize(ctx context.Context) (int64, error)
-}
-
 // diskMeter archives the metric disk-size at the end of a stage.
 type diskMeter func(stage load.Stage, at time.Duration)
-
-var _ diskSizer = (*node.Cluster)(nil)
 
 // diskMeter returns nil if the run has no disk-size. The data of a shared cluster belongs to
 // several runs.
 func (r *running) diskMeter(ctx context.Context) diskMeter {
-	cluster, ok := r.deployment.cluster.(diskSizer)
-	if !ok || r.side.sharesCluster() {
+	cluster, deployed := r.deployment.cluster.(*node.Cluster)
+	if !deployed || r.side.sharesCluster() {
 		return nil
 	}
 	return func(stage load.Stage, at time.Duration) {

@@ -70,8 +70,7 @@ func (p prepared) wantsMetrics() bool { return p.description.ServerMetrics && !p
 // run has none. It never fails the run.
 func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics {
 	locator, locates := r.deployment.preparer(r.run).(metricsLocator)
-	writer, writes := r.writer.(scrape.Writer)
-	if !locates || !writes || !p.wantsMetrics() {
+	if !locates || !p.wantsMetrics() {
 		return nil
 	}
 	// Several load generators cannot wait for a scrape, because they begin each phase at an
@@ -79,7 +78,7 @@ func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics
 	m := &serverMetrics{run: r, held: !r.deployment.coordinated()}
 	sources, curated, err := r.metricsSources(ctx, locator, p.setup)
 	if err == nil && len(sources) > 0 {
-		m.collector, err = scrape.New(ctx, curated, sources, m.clock, writer)
+		m.collector, err = scrape.New(ctx, curated, sources, m.clock, r.writer)
 	}
 	if err != nil {
 		m.missing("", err)

@@ -3,7 +3,6 @@ package executor
 import (
 	"context"
 	"errors"
-	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -30,9 +29,7 @@ func OmitPhases(
 		if nodes == nil || setup.External || !plugin.Has(driver.CapabilityProvision) {
 			return nil, nil
 		}
-		return node.Describe(ctx, node.Deployment{
-			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes, Disks: r.NeedsDisks(),
-		})
+		return DescribeNodes(ctx, nodes, setup, ports, r.NeedsDisks())
 	})
 	omitted := slices.Clone(r.Omitted)
 	reduced := *r.Load

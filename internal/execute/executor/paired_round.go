@@ -340,20 +340,9 @@ func (r *running) cgroups() (groups []string) {
 
 // sideNames names the runs of a round by the keys in which they differ.
 func sideNames(p *experiment.Plan, runs []experiment.PlannedRun) []string {
-	rows := make([]experiment.Planned, len(runs))
-	for i, run := range runs {
-		rows[i] = run.Planned(p.Labels)
-	}
+	rows := moreslices.Map(runs, func(run experiment.PlannedRun) experiment.Planned { return run.Planned(p.Labels) })
 	keys := moreslices.Filter(selection.Series(rows), func(key string) bool { return selection.Varies(rows, key) })
-	names := make([]string, len(rows))
-	for i, row := range rows {
-		values := make([]string, len(keys))
-		for k, key := range keys {
-			values[k] = row.Value(key)
-		}
-		names[i] = row.NameAmong(keys, values)
-	}
-	return names
+	return moreslices.Map(rows, func(row experiment.Planned) string { return row.NameAmong(keys, moreslices.Map(keys, row.Value)) })
 }
 
 // sideObserver shows only the warm-up of a side. Measured phases are shown by the

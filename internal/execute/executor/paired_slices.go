@@ -93,11 +93,8 @@ func (sched *schedule) run(ctx context.Context) error {
 }
 
 // shuffled returns the sides in a new random order.
-func (sched *schedule) shuffled() (sides []*side) {
-	for _, i := range sched.order.Perm(len(sched.sides)) {
-		sides = append(sides, sched.sides[i])
-	}
-	return sides
+func (sched *schedule) shuffled() []*side {
+	return moreslices.Map(sched.order.Perm(len(sched.sides)), func(i int) *side { return sched.sides[i] })
 }
 
 // step gives every side one turn for work that is not divided into slices.

@@ -145,8 +145,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 			return err
 		}
 	}
-	space := r.watchSpace(ctx)
-	defer space.stop()
+	stopSpaceWatch := r.watchSpace(ctx)
+	defer stopSpaceWatch()
 	r.withoutServers = p.inGenerator() || !p.deployed()
 	if err := r.pinGenerator(ctx); err != nil {
 		return err
@@ -263,7 +263,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	err = r.exitFailure(err, s.violations)
 	if err == nil && len(s.violations) == 0 && r.noneRuns() {
 		err = fmt.Errorf("all nodes exited during the run: `benchctl show %d` prints their logs", r.writer.ID())
-		return r.checkSpace(ctx, space, s, r.losses.Explain(err, p.guarantees.Heap))
+		return r.checkSpace(ctx, stopSpaceWatch, s, r.losses.Explain(err, p.guarantees.Heap))
 	}
 	if err == nil {
 		err = s.failure()
@@ -271,7 +271,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err == nil {
 		r.used.loadDistance = r.distanceToEndpoints(ctx)
 	}
-	err = r.checkSpace(ctx, space, s, r.losses.Explain(err, p.guarantees.Heap))
+	err = r.checkSpace(ctx, stopSpaceWatch, s, r.losses.Explain(err, p.guarantees.Heap))
 	return cmp.Or(err, r.archiveLimits(p, metrics))
 }
 

@@ -2,14 +2,20 @@ package executor
 
 import (
 	"context"
-	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
+
+// watchHere takes a snapshot, and returns a function that reports the interference on this machine since then.
+func watchHere(groups ...string) func() *record.Surroundings {
+	before := machine.Look(groups...)
+	return func() *record.Surroundings { return before.Until(machine.Look(groups...)) }
+}
 
 // remoteInterference returns a meter for the run's distinct remote machines. Hosts that share
 // this machine's CPUs are not remote.
@@ -47,12 +53,7 @@ func (r *running) profiling(ctx context.Context, setup driver.Setup) *monitor.Pr
 	return monitor.NewProfiling(ctx, cluster, setup.Profile, r.archiveProfile, warn)
 }
 
-func (r *running) archiveProfile(profile record.Profile) error {
-	into, ok := r.writer.(profileWriter)
-	if !ok {
-		return errors.New("the archive does not store profiles")
-	}
+func (r *running) archiveProfile(profile record.Profile) {
 	profile.RunID = r.writer.ID()
-	_ = into.Profile(profile) // see RunWriter
-	return nil
+	_ = r.writer.Profile(profile) // see RunWriter
 }

@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -56,13 +57,7 @@ func firstOf(failures []record.Failure) string {
 	if len(failures) == 0 {
 		return ""
 	}
-	first := failures[0]
-	for _, f := range failures {
-		if f.First < first.First {
-			first = f
-		}
-	}
-	return first.Said()
+	return slices.MinFunc(failures, func(a, b record.Failure) int { return cmp.Compare(a.First, b.First) }).Said()
 }
 
 // warnOfUnstarted warns if a measured phase did not reach its rate.

@@ -29,8 +29,8 @@ type sink struct {
 	faults   *faults
 	metrics  *serverMetrics
 	nodeCPU  *nodeCPUMeter
-	disk     diskMeter                                          // may be nil
-	meter    func(stage load.Stage, at time.Duration, end bool) // may be nil
+	disk     diskMeter // may be nil
+	meter    func(stage load.Stage, at time.Duration, end bool)
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
 	contact       *contact
@@ -55,7 +55,7 @@ type sink struct {
 	began              time.Duration    // the start of the latest phase
 	ended              time.Duration    // the end of the latest phase
 	violations         []error          // violated guarantees
-	evicted            func() bool      // whether the servers have evicted keys; may be nil
+	evicted            func() bool      // whether the servers have evicted keys
 	unverified         []error          // checks that could not be made
 	troubled           bool             // a request failed, and no fault explains it
 	measuredFailure    bool             // a request failed in a measured phase without faults
@@ -108,9 +108,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.failed = nil
 	s.losses.Phase(s.stages[phase].Name, at)
 	s.interference.Start(at)
-	if s.meter != nil {
-		s.meter(s.stages[phase], at, false)
-	}
+	s.meter(s.stages[phase], at, false)
 	s.remoteInterference.Start(at)
 	if err := s.writer.PhaseStarted(phase, at); err != nil {
 		return err
@@ -177,9 +175,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 		return s.writer.PhaseEnded(phase, at, 0, 0)
 	}
 	s.nodeCPU.phaseEnded(stage, s.faults.zero, at)
-	if s.meter != nil {
-		s.meter(stage, at, true)
-	}
+	s.meter(stage, at, true)
 	s.profiling.End()
 	s.ended = at
 	s.slowest.End(stage.Name, at)

@@ -23,7 +23,7 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 		if err != nil { // the store may have lost its nodes with their hosts
 			return err
 		}
-		if s.evicted != nil && s.evicted() {
+		if s.evicted() {
 			v.Result = record.Undecided
 			v.Detail = "the servers evicted keys, which may explain this: " + v.Detail
 			break

@@ -26,7 +26,7 @@ const profileGrace = 30 * time.Second
 type Profiling struct {
 	ctx     context.Context // ends when the run is interrupted
 	cluster *node.Cluster
-	store   func(record.Profile) error
+	store   func(record.Profile)
 	warn    func(record.Warning)
 	tracks  []*profileTrack
 	ended   chan struct{} // closed at the end of the current measured phase; nil outside one
@@ -46,7 +46,7 @@ func NewProfiling(
 	ctx context.Context,
 	cluster *node.Cluster,
 	kinds []driver.ProfileKind,
-	store func(record.Profile) error,
+	store func(record.Profile),
 	warn func(record.Warning),
 ) *Profiling {
 	p := &Profiling{ctx: ctx, cluster: cluster, store: store, warn: warn}
@@ -138,10 +138,7 @@ func (p *Profiling) capture(t *profileTrack, phase string, ended <-chan struct{}
 	if err != nil {
 		return err
 	}
-	err = p.store(profile)
-	if err != nil {
-		return err
-	}
+	p.store(profile)
 	return failure
 }
 

@@ -19,7 +19,7 @@ const (
 // of a measured phase, the server would discard its compiled request path, and compile it again in that phase.
 // Periodic scrapes prevent that too, so Prime does nothing unless they are off.
 func (c *Collector) Prime() (stop func()) {
-	if c == nil || !c.BetweenPhases {
+	if !c.BetweenPhases {
 		return func() {}
 	}
 	ctx, cancel := context.WithCancel(c.ctx)

@@ -34,8 +34,7 @@ type Source struct {
 	Fetcher Fetcher
 }
 
-// Collector collects the server metrics of one run. It is safe for concurrent use, and a
-// nil *Collector does nothing.
+// Collector collects the server metrics of one run. It is safe for concurrent use.
 type Collector struct {
 	// BetweenPhases turns the periodic scrapes off. Set it before the first call.
 	BetweenPhases bool
@@ -76,7 +75,7 @@ func New(ctx context.Context, curated []driver.ServerMetric, sources []Source, c
 // Resume starts the periodic scrapes. Each node is scraped on its own, so that a node that
 // hangs does not delay the others.
 func (c *Collector) Resume() {
-	if c == nil || c.BetweenPhases {
+	if c.BetweenPhases {
 		return
 	}
 	c.mu.Lock()
@@ -105,9 +104,6 @@ func (c *Collector) Resume() {
 
 // Pause stops the periodic scrapes, and waits for those in progress.
 func (c *Collector) Pause() {
-	if c == nil {
-		return
-	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.pause != nil {
@@ -117,7 +113,7 @@ func (c *Collector) Pause() {
 	c.ticking.Wait()
 }
 
-// each calls f for all nodes concurrently, and waits.
+// each calls f for all nodes concurrently, and waits. c may be nil: see [Collector.TakeOver].
 func (c *Collector) each(f func(*target)) {
 	if c == nil {
 		return
@@ -146,9 +142,6 @@ func (c *Collector) EndPhase(name string, idle bool) {
 // Restarted records that a node's counters have restarted from zero. Without this call, a
 // restart would go unnoticed for counters that have already exceeded their earlier values.
 func (c *Collector) Restarted(node string) {
-	if c == nil {
-		return
-	}
 	for _, t := range c.targets {
 		if t.Node == node {
 			t.restarted.Store(true)
@@ -174,9 +167,6 @@ type Readings map[string]record.Reading
 // lack some of its work, because it restarted or a scrape at a phase boundary failed.
 func (c *Collector) Complete(phase string) map[string]Readings {
 	nodes := map[string]Readings{}
-	if c == nil {
-		return nodes
-	}
 	for _, t := range c.targets {
 		t.mu.Lock()
 		if readings, found := t.complete[phase]; found {
@@ -190,9 +180,6 @@ func (c *Collector) Complete(phase string) map[string]Readings {
 // Close ends the collection. It calls `missing` with each reason why some or all of a
 // node's metrics are missing.
 func (c *Collector) Close(missing func(node string, err error)) {
-	if c == nil {
-		return
-	}
 	c.cancel()
 	c.Pause()
 	c.each(func(t *target) {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -161,11 +162,7 @@ func (a Admission) Shared() string { return a.Cluster.WhyShared(a.Run.Where()) }
 
 // Consequences says what a workload with these effects does, as clauses that follow its name.
 func Consequences(effects []load.Effect) string {
-	clauses := make([]string, len(effects))
-	for i, e := range effects {
-		clauses[i] = e.Consequence()
-	}
-	return strings.Join(clauses, "; it ")
+	return strings.Join(moreslices.Map(effects, load.Effect.Consequence), "; it ")
 }
 
 // JoinEffects returns the names of effects, separated by commas.

@@ -18,15 +18,6 @@ import (
 // ErrGuard matches the failure of a run that was stopped to protect a cluster's storage or connections.
 var ErrGuard = errors.New("stopped to protect the cluster")
 
-// GuardStop is a run's failure that matches [ErrGuard].
-type GuardStop struct{ Err error }
-
-func (s GuardStop) Error() string { return s.Err.Error() }
-func (s GuardStop) Unwrap() error { return s.Err }
-
-// Is matches [ErrGuard].
-func (s GuardStop) Is(target error) bool { return target == ErrGuard }
-
 // CheckResources rejects the runs on one existing cluster with a [experiment.Refused] error, unless their
 // storage and connections fit into it together. A capacity search does not know its steps
 // beforehand, so it checks each of them when it begins.
