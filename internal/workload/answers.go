@@ -75,12 +75,7 @@ const (
 )
 
 // Figures are the names of all metrics.
-var Figures = func() (names load.Words[MetricName]) {
-	for _, m := range metric.All() {
-		names = append(names, MetricName(m.Name))
-	}
-	return names
-}()
+var Figures = load.Words[MetricName](moreslices.Map(metric.All(), func(m metric.Metric) MetricName { return MetricName(m.Name) }))
 
 // OfLatency reports whether the metric is a statistic of the latency of successful
 // operations.

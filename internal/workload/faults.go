@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
@@ -214,11 +215,7 @@ func spell(faults []faultDefinition) string {
 	if len(faults) == 0 {
 		return NoFaults
 	}
-	words := make([]string, len(faults))
-	for i, f := range faults {
-		words[i] = f.word()
-	}
-	return strings.Join(words, " ")
+	return strings.Join(moreslices.Map(faults, faultDefinition.word), " ")
 }
 
 // canonicalFault is the canonical form of a fault.

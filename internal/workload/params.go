@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
@@ -100,11 +101,7 @@ func (d *Definition) paramNames() string {
 }
 
 func (d *Definition) params() []string {
-	names := make([]string, len(d.Params))
-	for i, p := range d.Params {
-		names[i] = p.Name
-	}
-	return names
+	return moreslices.Map(d.Params, func(p Param) string { return p.Name })
 }
 
 // canonical validates a value of the type and returns it in canonical form.

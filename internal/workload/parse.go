@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/memo"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
 
@@ -154,11 +155,7 @@ type fieldType struct {
 }
 
 func names(types []fieldType) []string {
-	names := make([]string, len(types))
-	for i, t := range types {
-		names[i] = t.name
-	}
-	return names
+	return moreslices.Map(types, func(t fieldType) string { return t.name })
 }
 
 // scalars reads a mapping that has only scalar fields.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
@@ -99,12 +100,7 @@ func contends(op sample.Op) bool { return op == sample.OpLock || op == sample.Op
 
 // oneEnd checks that a phase has exactly one of the endFields and "fill".
 func (r *reading) oneEnd(phase phaseDefinition) {
-	var ends []string
-	for _, name := range endFields {
-		if phase.fields[name].given {
-			ends = append(ends, name)
-		}
-	}
+	ends := moreslices.Filter(endFields, func(name string) bool { return phase.fields[name].given })
 	if phase.fill {
 		ends = append(ends, "fill")
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Param is the parameter in which a run records its multiples. A workload can declare neither this
@@ -56,11 +58,7 @@ func Parse(text string) ([]float64, error) {
 
 // Format returns the value of [Param].
 func Format(multiples []float64) string {
-	var words []string
-	for _, multiple := range Normalize(multiples) {
-		words = append(words, formatMultiple(multiple))
-	}
-	return strings.Join(words, " ")
+	return strings.Join(moreslices.Map(Normalize(multiples), formatMultiple), " ")
 }
 
 func formatMultiple(multiple float64) string { return strconv.FormatFloat(multiple, 'f', -1, 64) }

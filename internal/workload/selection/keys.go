@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -245,11 +246,7 @@ func ValuesOfKey(key string) []string {
 	case Origin:
 		return []string{Measured, "external", "published"}
 	case "op":
-		var names []string
-		for _, op := range sample.Ops() {
-			names = append(names, op.String())
-		}
-		return names
+		return moreslices.Map(sample.Ops(), sample.Op.String)
 	}
 	return nil
 }

@@ -134,10 +134,7 @@ func (e *UnknownKey) Meant(keys []string) {
 	if len(e.Near) > 0 || usererr.NearestWord(e.Key, words()) != "" {
 		return
 	}
-	var names []string
-	for _, key := range keys {
-		names = append(names, Short(key))
-	}
+	names := moreslices.Map(keys, Short)
 	if i := slices.Index(names, usererr.NearestWord(e.Key, names)); i >= 0 {
 		e.Near = []string{keys[i]}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -107,10 +108,7 @@ func wholeList(key string, values []value) string {
 	if len(values) < 2 {
 		return ""
 	}
-	items := make([]string, len(values))
-	for i, v := range values {
-		items[i] = v.text
-	}
+	items := moreslices.Map(values, func(v value) string { return v.text })
 	d := dimension.Find(key)
 	switch {
 	case key == "hosts", d != nil && d.Arity == dimension.Joined:

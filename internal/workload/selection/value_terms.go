@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -42,10 +43,7 @@ func maskLabels(key string, values []value) (masked bool) {
 
 // formatTerm formats a term with several values.
 func formatTerm(key string, values []value) string {
-	texts := make([]string, len(values))
-	for i, v := range values {
-		texts[i] = strings.TrimPrefix(v.term(key), key+":")
-	}
+	texts := moreslices.Map(values, func(v value) string { return strings.TrimPrefix(v.term(key), key+":") })
 	if strings.ContainsAny(key, ` :,()"`) {
 		key = strconv.Quote(key)
 	}

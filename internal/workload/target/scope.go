@@ -43,10 +43,7 @@ func ClientsOf(l *load.Load, threads int) []Clients {
 			if phase.Warmup || !present {
 				continue
 			}
-			var mix []sample.Op
-			for _, share := range own.Mix {
-				mix = append(mix, share.Op)
-			}
+			mix := moreslices.Map(own.Mix, func(share load.Share) sample.Op { return share.Op })
 			all = append(all, Clients{
 				Phase: phase.Name, Group: m.Name, Ops: Recorded(mix, own.Watchers > 0), Threads: m.Threads,
 				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: Planned(phase), Leases: phase.HoldsLeases(),
