@@ -5,40 +5,25 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/judging/culprit"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
-// Plan says what a bisection will do.
-type Plan struct {
-	Workload  string
-	Store     string
-	Nodes     int
-	Threads   int
-	Params    map[string]string
-	Paired    bool
-	Metric    string
-	Revisions []Revision
-	// FewestRuns is the number of runs that a large, sudden change needs.
-	FewestRuns int
-	RunSeconds float64 // an estimate
-	Notes      []string
-	// DurationUnknown means that the duration depends on the store's speed, so the estimate is only a guess.
-	DurationUnknown bool
-}
+// Plan says what a bisection will do. It is also the document for --json.
+type Plan jsondoc.BisectionPlan
 
 // Plan returns the bisection's plan.
 func (b *Bisection) Plan() Plan {
 	run := experiment.Masked(b.round.Runs)[0]
 	p := Plan{
-		Workload: run.Workload, Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Params: run.Params,
+		Version: jsondoc.Version, Workload: run.Workload, Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Params: run.Params,
 		Paired: b.round.IsPaired(run), Metric: b.metric.String(), Notes: b.source.Notes(),
 		RunSeconds: (b.round.Estimate(b.round.Runs) / 2).Round(100 * time.Millisecond).Seconds(),
 	}
 	p.DurationUnknown = !b.round.Estimates(b.round.Runs)[0].Known()
-	for _, r := range b.source.Revisions() {
-		p.Revisions = append(p.Revisions, revisionOf(r))
-	}
+	p.Revisions = moreslices.Map(b.source.Revisions(), revisionOf)
 	p.FewestRuns = fewestRuns(len(p.Revisions))
 	return p
 }

@@ -5,51 +5,25 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/revision"
 	"github.com/benchctl/benchctl/internal/archive"
-	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Result is the answer of a bisection. docs/reference/json.md lists the values
 // of Outcome and Reason.
 type Result struct {
-	ID       string // identifies the bisection: see [Label]
-	Headline string
-	Outcome  string
-	Reason   string
-	// Direction is "regression" or "improvement" if the ends differ.
-	Direction string
+	jsondoc.Bisection // without its version and its evidence, which [Result.Document] adds
 
-	Workload string
-	Store    string
-	Metric   string
-	Unit     metric.Unit
-	Phase    string
-	Group    string
-	Op       string
-
-	Culprit  *Revision
-	Suspects []Revision // the revisions of a range
-	// Ends is the change between the ends. Effect is the change across the culprit or the suspects,
-	// in runs that had no part in finding them. Both intervals allow for the repeated looks.
-	Ends     *stats.Difference
-	Effect   *stats.Difference
-	Evidence []difference.Evidence
-
-	Revisions   []Revision // from the good end to the bad end
-	Experiments []int64
-	Notes       []string
-	Details     string // a command that compares the runs behind Effect
-
+	evidence  []difference.Evidence
 	metric    comparison.RunMetric
 	name      string // of the result that was followed
 	good, bad int
@@ -60,19 +34,7 @@ type Result struct {
 }
 
 // Revision is a commit or a ready binary.
-type Revision struct {
-	ID      string // the commit's hash, or the binary's SHA-256
-	Name    string
-	Subject string // untrusted; the path of a ready binary
-	Date    time.Time
-
-	State   string
-	Skipped string // does-not-build or not-measured
-	Cause   string // of the skip, in words
-	SameAs  string // the name of a revision with the same binary
-	// Level is the metric's value, corrected for drift. Its N is the number of rounds.
-	Level *stats.Estimate
-}
+type Revision = jsondoc.Revision
 
 func revisionOf(r revision.Revision) Revision {
 	return Revision{ID: r.ID, Name: r.Short, Subject: r.Subject, Date: r.Date}
@@ -88,6 +50,14 @@ const (
 	regression  = "regression"
 	improvement = "improvement"
 )
+
+// Document returns the result for --json.
+func (r *Result) Document() *jsondoc.Bisection {
+	document := r.Bisection
+	document.Version = jsondoc.Version
+	document.Evidence = moreslices.Map(r.evidence, jsondoc.NewEvidence)
+	return &document
+}
 
 // unjudged reports whether the gate has rejected the runs, although no regression is known.
 func (r *Result) unjudged() bool { return r.rejection.rejects() && r.Direction == "" }
@@ -114,7 +84,7 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 	}
 	for _, d := range compared.Differences {
 		for _, e := range d.Explanations {
-			r.Evidence = append(r.Evidence, e.Evidence...)
+			r.evidence = append(r.evidence, e.Evidence...)
 			if e.Note != "" {
 				r.Notes = append(r.Notes, e.Note)
 			}
@@ -124,12 +94,12 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 	return nil
 }
 
-func (r Revision) isBinary() bool { return r.Date.IsZero() }
+func isBinary(r Revision) bool { return r.Date.IsZero() }
 
 // count counts revisions of the same kind as the example.
 func count(n int, example Revision) string {
 	switch {
-	case !example.isBinary():
+	case !isBinary(example):
 		return format.Count(n, "commit")
 	case n == 1:
 		return "1 binary"

@@ -11,7 +11,7 @@ import (
 func (r *Result) Figure() (chart.Figure, error) {
 	part := comparison.Part{Group: r.Group, Op: r.Op}.Label()
 	b := plot.Bisection{
-		Store: r.Store, Workload: r.Workload, Metric: r.metric, Part: part, Binaries: r.Revisions[0].isBinary(),
+		Store: r.Store, Workload: r.Workload, Metric: r.metric, Part: part, Binaries: isBinary(r.Revisions[0]),
 		Outcome: r.Outcome, Reason: r.Reason, Good: r.good, Bad: r.bad, Ends: r.Ends, Effect: r.Effect,
 	}
 	if r.Resumable() {

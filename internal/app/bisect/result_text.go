@@ -7,8 +7,10 @@ import (
 	"math"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judging/culprit"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
@@ -99,7 +101,7 @@ func (r *Result) headline(identical bool) string {
 
 // findings returns the lines below the headline.
 func (r *Result) findings() (lines []string) {
-	if revision := r.Culprit; revision != nil && revision.isBinary() {
+	if revision := r.Culprit; revision != nil && isBinary(*revision) {
 		lines = append(lines, "binary: "+revision.Subject)
 	} else if revision != nil {
 		lines = append(lines, "subject: "+revision.Subject, fmt.Sprintf("commit: %s, of %s", revision.ID, revision.Date.Format("2006-01-02")))
@@ -131,7 +133,7 @@ const maxSuspects = 30
 // table lists the revisions that were built or are suspects.
 func (r *Result) table() document.Table {
 	first := "commit"
-	if r.Revisions[0].isBinary() {
+	if isBinary(r.Revisions[0]) {
 		first = "binary"
 	}
 	t := document.Table{Columns: []document.Column{
@@ -194,10 +196,8 @@ func (r *Result) WriteMarkdown(w io.Writer) error {
 }
 
 func (r *Result) document() document.Document {
-	var evidence, skipped []string
-	for _, e := range r.Evidence {
-		evidence = append(evidence, e.String())
-	}
+	evidence := moreslices.Map(r.evidence, difference.Evidence.String)
+	var skipped []string
 	doc := document.Document{document.Headline(r.Headline), literalList(r.findings()), literalList(evidence).Titled("Evidence:")}
 	if t := r.table(); len(r.Experiments) > 0 && len(t.Rows) > 0 {
 		doc.Add(t)

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
@@ -18,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/app/runner"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/execute/executor"
-	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -150,7 +148,7 @@ func (e *experiments) check(ctx context.Context, s step) error {
 func (e *experiments) measure(ctx context.Context, s step) (*measurement, error) {
 	running, stop := context.WithCancel(ctx)
 	defer stop()
-	r, watcher := e.runner, &failureWatcher{Observer: silent{}, stop: stop, failed: map[string]int{}, complete: map[string]bool{}}
+	r, watcher := e.runner, &failureWatcher{Observer: runner.Silent(), stop: stop, failed: map[string]int{}, complete: map[string]bool{}}
 	r.Observe = func(ctx context.Context, job *runner.Job) (_ executor.Observer, err error) {
 		if e.runner.Observe != nil {
 			watcher.Observer, err = e.runner.Observe(ctx, job)
@@ -243,18 +241,6 @@ func (p pooledSteps) Compared(ctx context.Context, ids ...int64) ([]record.Run, 
 	}
 	return runs, err
 }
-
-// silent is the observer of a runner that has none.
-type silent struct{}
-
-func (silent) ExperimentStarted(int64, []experiment.PlannedRun)                          {}
-func (silent) RunStarted(experiment.PlannedRun)                                          {}
-func (silent) RunEnded(experiment.PlannedRun, int64, record.State, time.Duration, error) {}
-func (silent) Looked([]experiment.PlannedRun)                                            {}
-func (silent) Doing(string)                                                              {}
-func (silent) Left(string)                                                               {}
-func (silent) PhaseStarted(load.Phase)                                                   {}
-func (silent) Progress(load.Phase, time.Duration, int64, int64)                          {}
 
 // withSetups returns a spec that has a copy of its only setup for each side.
 func withSetups(spec experiment.Spec, sides []side, rounds int) experiment.Spec {

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -118,16 +119,10 @@ func (a *Archived) Conflicts(d *workload.Definition) (notes []string) {
 		note := fmt.Sprintf("archive %s has another workload named %s (sha256 %.12s)", a.path, d.Ref(), w.SHA256)
 		archived, err := parseChecked(w)
 		if err == nil {
-			note += ", which differs in " + format.JoinFew(changedFields(archived, d), ", ")
+			fields := moreslices.Map(workloaddiff.Between(archived, d), func(c workloaddiff.Change) string { return c.Field })
+			note += ", which differs in " + format.JoinFew(fields, ", ")
 		}
 		notes = append(notes, note)
 	}
 	return notes
-}
-
-func changedFields(a, b *workload.Definition) (fields []string) {
-	for _, change := range workloaddiff.Between(a, b) {
-		fields = append(fields, change.Field)
-	}
-	return fields
 }

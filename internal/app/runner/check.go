@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/archive"
-	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -56,8 +55,8 @@ func (j *Job) checkRuns(ctx context.Context) error {
 	}
 	j.warnOfQuotas()
 	j.warnOfMixedVersions()
-	j.warnOfFreeze(host.CheckDropPackets)
-	return j.checkHosts(ctx, j.Runs)
+	j.warnOfFreeze()
+	return j.checkHosts(ctx)
 }
 
 // Check finds further problems that would make a run fail at its start: an unwritable

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -57,9 +58,8 @@ func storeWithOtherTimeout(own difference.PlannedRun, planned []difference.Plann
 }
 
 // plannedRuns returns checked runs with what their plugins have declared.
-func (j *Job) plannedRuns(runs []experiment.PlannedRun) (planned []difference.PlannedRun) {
-	for _, run := range runs {
-		planned = append(planned, plannedRun(run, j.declared[run.Deployment()]))
-	}
-	return planned
+func (j *Job) plannedRuns(runs []experiment.PlannedRun) []difference.PlannedRun {
+	return moreslices.Map(runs, func(run experiment.PlannedRun) difference.PlannedRun {
+		return plannedRun(run, j.declared[run.Deployment()])
+	})
 }

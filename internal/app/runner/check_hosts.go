@@ -165,19 +165,19 @@ func (j *Job) warnOfMixedVersions() {
 }
 
 // checkHosts checks the hosts of the runs' load generators and nodes.
-func (j *Job) checkHosts(ctx context.Context, runs []experiment.PlannedRun) error {
+func (j *Job) checkHosts(ctx context.Context) error {
 	generators := 0
 	for _, name := range j.Plan.Hosts {
 		h, _ := launcher.ParseHosts(name) // invalid names are rejected below
 		generators += max(h.Pods, 1)
 	}
-	for _, run := range runs {
+	for _, run := range j.Runs {
 		if err := run.CheckGenerators(generators); err != nil {
 			return usererr.MarkUsage(err)
 		}
 	}
-	if slices.ContainsFunc(runs, experiment.PlannedRun.Networked) {
-		if err := j.reacher.CheckNetwork(ctx); err != nil {
+	if slices.ContainsFunc(j.Runs, experiment.PlannedRun.Networked) {
+		if err := j.hosts.reacher.CheckNetwork(ctx); err != nil {
 			return err
 		}
 	}

@@ -34,13 +34,25 @@ func byPluginProcess(runs []experiment.PlannedRun) map[string][]experiment.Plann
 
 func pluginProcess(run experiment.PlannedRun) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
 
-func (j *Job) describe(ctx context.Context, run experiment.PlannedRun) (protocol.Description, error) {
+// launchDescribed is like launch, and also returns the plugin's description.
+func (j *Job) launchDescribed(ctx context.Context, run experiment.PlannedRun) (executor.Plugin, protocol.Description, error) {
 	plugin, err := j.launch(ctx, run)
 	if err != nil {
-		return protocol.Description{}, err
+		return plugin, protocol.Description{}, err
 	}
-	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	return plugin.Setups.Describe(ctx)
+	description, err := plugin.Setups.Describe(ctx)
+	if err != nil {
+		_ = plugin.Close() // the first error is the one that matters
+	}
+	return plugin, description, err
+}
+
+func (j *Job) describe(ctx context.Context, run experiment.PlannedRun) (protocol.Description, error) {
+	plugin, description, err := j.launchDescribed(ctx, run)
+	if err == nil {
+		_ = plugin.Close() // no run used the plugin, so the error does not matter
+	}
+	return description, err
 }
 
 // checkPairing rejects paired runs of a plugin that does not serve them, which the protocol allows.

@@ -73,15 +73,14 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Pla
 
 // curatedMetrics asks a store's driver for its curated metrics, before any node exists.
 func (j *Job) curatedMetrics(ctx context.Context, run experiment.PlannedRun, setup driver.Setup) (curated []record.ServerMetric, err error) {
-	plugin, err := j.launch(ctx, run)
+	plugin, description, err := j.launchDescribed(ctx, run)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	description, err := plugin.Setups.Describe(ctx)
 	provider, provides := plugin.Setups.(metricsProvider)
-	if err != nil || !provides || !description.ServerMetrics {
-		return nil, err
+	if !provides || !description.ServerMetrics {
+		return nil, nil
 	}
 	declared, err := provider.ServerMetrics(ctx, setup, nil)
 	for _, m := range declared.Curated {

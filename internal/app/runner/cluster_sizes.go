@@ -149,11 +149,7 @@ func describeSizes(sizes []int) string {
 	if len(sizes) == 1 {
 		return format.Count(sizes[0], "node")
 	}
-	texts := make([]string, len(sizes))
-	for i, n := range sizes {
-		texts[i] = strconv.Itoa(n)
-	}
-	return strings.Join(texts, " and ") + " nodes"
+	return strings.Join(moreslices.Map(sizes, strconv.Itoa), " and ") + " nodes"
 }
 
 // askSizes asks the plugins which sizes they accept for the setups of some runs. It omits a setup
@@ -178,15 +174,11 @@ func (r Runner) askSizes(ctx context.Context, plan *experiment.Plan, runs []expe
 }
 
 func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.PlannedRun, sizes []int) (stores []storeSizes, err error) {
-	plugin, err := j.launch(ctx, runs[0])
+	plugin, description, err := j.launchDescribed(ctx, runs[0])
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	description, err := plugin.Setups.Describe(ctx)
-	if err != nil {
-		return nil, err
-	}
 	rejection := func(run experiment.PlannedRun, nodes int) (reason string, err error) {
 		if description.Exceeds(nodes) {
 			return run.Store + " runs on at most " + format.Count(description.MaxNodes, "node"), nil

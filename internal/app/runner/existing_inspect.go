@@ -39,15 +39,11 @@ func (r Runner) prepareWithClusterSizes(ctx context.Context, spec experiment.Spe
 
 // askClusterSize returns 0 on any failure, which the checks of the runs then report.
 func (j *Job) askClusterSize(ctx context.Context, run experiment.PlannedRun) int {
-	plugin, err := j.launch(ctx, run)
+	plugin, description, err := j.launchDescribed(ctx, run)
 	if err != nil {
 		return 0
 	}
 	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	description, err := plugin.Setups.Describe(ctx)
-	if err != nil {
-		return 0
-	}
 	setup, err := j.Plan.SetupOf(description, run)
 	if err != nil {
 		return 0
@@ -157,15 +153,11 @@ func (j *Job) identifyClusters(ctx context.Context) {
 // admit inspects a run's external cluster. Only the driver can check the protocol, the TLS
 // settings and the credentials.
 func (j *Job) admit(ctx context.Context, run experiment.PlannedRun) (a safety.Admission, err error) {
-	plugin, err := j.launch(ctx, run)
+	plugin, description, err := j.launchDescribed(ctx, run)
 	if err != nil {
 		return a, err
 	}
 	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	description, err := plugin.Setups.Describe(ctx)
-	if err != nil {
-		return a, err
-	}
 	setup, err := j.Plan.DriverSetup(description, run)
 	if err != nil {
 		return a, err

@@ -412,13 +412,7 @@ func (s *fairSearch) plugin(ctx context.Context, run experiment.PlannedRun) aske
 		return p
 	}
 	var p askedPlugin
-	p.Plugin, p.err = s.job.launch(ctx, run)
-	if p.err == nil {
-		p.description, p.err = p.Setups.Describe(ctx)
-		if p.err != nil {
-			_ = p.Close() // the first error is the one that matters
-		}
-	}
+	p.Plugin, p.description, p.err = s.job.launchDescribed(ctx, run)
 	s.plugins[process] = p
 	return p
 }

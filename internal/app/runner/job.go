@@ -33,7 +33,6 @@ type Job struct {
 
 	runner    Runner
 	plugins   launcher.Plugins
-	reacher   launcher.Reacher
 	hosts     *hostSet
 	archive   *archive.Archive       // read-only until the runs start; nil before that for a new experiment
 	declared  map[string]declaration // by experiment.PlannedRun.Deployment
@@ -57,7 +56,7 @@ func (r Runner) newJob(plan *experiment.Plan, runs []experiment.PlannedRun) (*Jo
 	}
 	j := &Job{
 		Plan: plan, Runs: runs, runner: r, declared: map[string]declaration{},
-		plugins: launcher.Plugins{Search: r.search(), Log: r.Log, NodeHosts: &r.hosts.nodeHosts}, reacher: r.hosts.reacher, hosts: r.hosts,
+		plugins: launcher.Plugins{Search: r.search(), Log: r.Log, NodeHosts: &r.hosts.nodeHosts}, hosts: r.hosts,
 	}
 	if !r.Locked || len(runs) == 0 {
 		return j, nil
@@ -185,7 +184,7 @@ func (j *Job) execute(ctx context.Context) (none executor.Outcome, err error) {
 	executor := &executor.Executor{
 		Launcher: j.plugins, Archive: runArchive{j.archive}, Observer: silent{}, Command: j.runner.Command,
 		Scheduler: stepScheduler{scheduler, j.Plan, j.archive}, Decider: scheduler,
-		Hosts: j.hosts.Hosts, Network: j.reacher.StartNetwork, NetworkCost: j.reacher.NetworkCost,
+		Hosts: j.hosts.Hosts, Network: j.hosts.reacher.StartNetwork, NetworkCost: j.hosts.reacher.NetworkCost,
 		RoundTrip: host.Host.RoundTrip,
 		Deploy:    j.deploy,
 	}
@@ -270,7 +269,9 @@ func (a runArchive) BeginRun(ctx context.Context, r record.Run, phases []record.
 	return w, nil
 }
 
-// silent is the default observer.
+// Silent returns the default observer, which shows nothing.
+func Silent() executor.Observer { return silent{} }
+
 type silent struct{}
 
 func (silent) ExperimentStarted(int64, []experiment.PlannedRun)                          {}

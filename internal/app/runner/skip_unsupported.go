@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // withoutUnsupported plans an experiment again, omitting stores that are not installed and
@@ -56,29 +57,19 @@ func (j *Job) unsupported(ctx context.Context, store string) (skips []design.Ski
 		_, cause = j.plugins.Search.Find(storename.Driver(store))
 		return nil, cause, prereq.Cause(cause)
 	}
-	type process struct{ workload, env string }
-	var order []process
-	runs := map[process][]experiment.PlannedRun{}
-	for _, run := range j.Plan.Runs {
-		if run.Store != store || isRepetition(run) {
+	own := slices.DeleteFunc(runsOf(j.Plan.Runs, store), isRepetition)
+	groups := selection.Partition(own, func(run experiment.PlannedRun) string { return run.Workload + " " + pluginProcess(run) })
+	slices.SortStableFunc(groups, func(a, b []experiment.PlannedRun) int { return strings.Compare(a[0].Workload, b[0].Workload) })
+	for _, runs := range groups {
+		workload := runs[0].Workload
+		if len(skips) > 0 && skips[len(skips)-1].Workload == workload {
 			continue
 		}
-		p := process{run.Workload, fmt.Sprintf("%q", run.Env)}
-		if runs[p] == nil {
-			order = append(order, p)
-		}
-		runs[p] = append(runs[p], run)
-	}
-	slices.SortStableFunc(order, func(a, b process) int { return strings.Compare(a.workload, b.workload) })
-	for _, p := range order {
-		if len(skips) > 0 && skips[len(skips)-1].Workload == p.workload {
-			continue
-		}
-		err := j.checkPlugin(ctx, runs[p])
+		err := j.checkPlugin(ctx, runs)
 		switch {
 		case launcher.IsRejection(err):
 			reason, _, _ := strings.Cut(usererr.Without(err).Error(), "; it supports ") // the list of supported features is too long for the report
-			skip := design.Skip{Store: store, Workload: p.workload, Reason: reason}
+			skip := design.Skip{Store: store, Workload: workload, Reason: reason}
 			for _, hint := range usererr.HintOf(err) {
 				if hint.Remedy == usererr.AllowHazards {
 					skip.Unallowed = hint.Value
@@ -90,7 +81,7 @@ func (j *Job) unsupported(ctx context.Context, store string) (skips []design.Ski
 			return nil, nil, err
 		}
 	}
-	workloadCount := len(slices.CompactFunc(order, func(a, b process) bool { return a.workload == b.workload }))
+	workloadCount := len(selection.Partition(own, func(run experiment.PlannedRun) string { return run.Workload }))
 	if len(skips) < workloadCount { // the store can run some workload
 		cause = nil
 	}

@@ -3,16 +3,17 @@ package runner
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// warnOfFreeze warns if a leader that should go silent will only freeze. `check` is host.CheckDropPackets.
-func (j *Job) warnOfFreeze(check func() error) {
+// warnOfFreeze warns if a leader that should go silent will only freeze.
+func (j *Job) warnOfFreeze() {
 	if !slices.ContainsFunc(j.Runs, silencesLocalLeader) {
 		return
 	}
-	err := check()
+	err := host.CheckDropPackets()
 	if err != nil {
 		j.runner.warn("the leader will freeze instead of going silent, and clients can take far longer to recover from that; " +
 			"benchctl cannot drop its packets: " + err.Error())

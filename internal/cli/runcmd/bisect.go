@@ -115,7 +115,7 @@ func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bi
 
 func printBisectionPlan(a *cmdenv.App, plan bisect.Plan, asJSON bool) error {
 	if asJSON {
-		return jsondoc.Write(a.JSON, plan.Document())
+		return jsondoc.Write(a.JSON, jsondoc.BisectionPlan(plan))
 	}
 	total := time.Duration(float64(plan.FewestRuns) * plan.RunSeconds * float64(time.Second))
 	takes := "about " + roughly(total) + " plus the builds"

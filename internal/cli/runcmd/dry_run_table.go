@@ -181,11 +181,7 @@ func printSettings(w io.Writer, runs []experiment.PlannedRun) {
 		width = max(width, len(name))
 	}
 	for _, name := range names {
-		var list []string
-		for value := range values[name] {
-			list = append(list, value)
-		}
-		slices.SortFunc(list, func(a, b string) int { return selection.Order([]string{name}, []string{a}, []string{b}) })
+		list := slices.SortedFunc(maps.Keys(values[name]), func(a, b string) int { return selection.Order([]string{name}, []string{a}, []string{b}) })
 		if n := len(list); n > maxListedValues {
 			list = append(list[:maxListedValues-2], "…", fmt.Sprintf("%s (%s)", list[n-1], format.Count(n, "value")))
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/quota"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
@@ -100,7 +101,7 @@ func (f *runFlags) override(spec experiment.Spec, given func(flag string) bool) 
 		spec.Threads = f.threads
 	}
 	if given("until-decided") {
-		margin, err := experiment.ParseMargin(f.untilDecided)
+		margin, err := stats.ParseMargin(f.untilDecided)
 		if err != nil {
 			return spec, cmdenv.Usagef("--until-decided: %w", err)
 		}
@@ -136,28 +137,12 @@ func (f *runFlags) override(spec experiment.Spec, given func(flag string) bool) 
 	if err := f.applyParams(spec.Workloads, given); err != nil {
 		return spec, err
 	}
-	f.fixGiven(&spec.Origins, given)
+	spec.Origins.Fix(given)
+	if _, hasDuration := f.given["duration"]; hasDuration { // --param can give it too
+		spec.Origins.Duration = experiment.Fixed
+	}
 	err = f.applyComparisonBudget(&spec, given)
 	return spec, err
-}
-
-// fixGiven keeps the planner from changing the settings that flags have chosen.
-func (f *runFlags) fixGiven(origins *experiment.Origins, given func(flag string) bool) {
-	byFlag := map[string]*experiment.Origin{
-		"paired":  &origins.Pairing,
-		"nodes":   &origins.Nodes,
-		"threads": &origins.Threads,
-		"repeat":  &origins.Repeat,
-		"budget":  &origins.Budget,
-	}
-	for flag, origin := range byFlag {
-		if given(flag) {
-			*origin = experiment.Fixed
-		}
-	}
-	if _, hasDuration := f.given["duration"]; hasDuration {
-		origins.Duration = experiment.Fixed
-	}
 }
 
 // applyComparisonBudget applies --budget to an experiment that has no budget of its own kind. It needs

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
@@ -34,7 +34,7 @@ func parseEnv(given []string) (map[string]string, error) {
 			secret.Input.PassOn(name)
 		}
 		secret.Input.Value(name, value)
-		if err := experiment.CheckEnv(name, value); err != nil {
+		if err := process.CheckEnv(name, value); err != nil {
 			return nil, cmdenv.Usagef("--env %s: %v", escape.Shell(g), err)
 		}
 		if _, twice := env[name]; twice {

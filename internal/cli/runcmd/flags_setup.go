@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
@@ -187,11 +188,7 @@ func (d DescriptionDocument) guaranteeRows() [][2]string {
 		facts = append(facts, [2]string{"failover", "not by itself"})
 	}
 	if len(g.Lacks) > 0 {
-		var missing []string
-		for _, c := range g.Lacks {
-			missing = append(missing, string(c))
-		}
-		facts = append(facts, [2]string{"not supported in this setup", strings.Join(missing, ", ")})
+		facts = append(facts, [2]string{"not supported in this setup", load.Words[driver.Capability](g.Lacks).String()})
 	}
 	if g.LargestValue > 0 {
 		facts = append(facts, [2]string{"largest value", format.ExactSize(float64(g.LargestValue))})

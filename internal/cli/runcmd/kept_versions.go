@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/app/runner"
 	"github.com/benchctl/benchctl/internal/app/suites"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -23,8 +22,8 @@ import (
 // version keeps them, so that an upgrade of benchctl does not change what a job measures. A new command takes
 // the versions of an earlier command that differs only by its options, so that the two can be compared.
 type keptVersions struct {
-	suite     string // name@version
-	workloads runner.Versions
+	suite     string         // name@version
+	workloads map[string]int // see catalog.Catalog.Versions
 	// otherOptions means that the versions come from a command with other options.
 	otherOptions bool
 }
@@ -74,7 +73,7 @@ func lastVersions(ctx context.Context, from *archive.Archive, command string) (k
 	if len(order) == 0 {
 		return kept, nil
 	}
-	kept.workloads = runner.Versions{}
+	kept.workloads = map[string]int{}
 	newest := map[string]int{} // the last experiment with each workload, which an interrupted one may lack
 	err = from.Values(ctx, []string{"experiment", "workload", "workload-version"}, func(_ int64, values []string) {
 		at, name := order[values[0]], values[1]

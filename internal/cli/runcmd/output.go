@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -29,10 +30,7 @@ func WriteExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	if err != nil || len(runs) == 0 {
 		return err
 	}
-	ids := make([]int64, len(runs))
-	for i, run := range runs {
-		ids[i] = run.ID
-	}
+	ids := moreslices.Map(runs, func(run record.Run) int64 { return run.ID })
 	accounts, err := from.Accounts(ctx, ids...)
 	if err != nil {
 		return err
@@ -130,10 +128,7 @@ func writeHistories(ctx context.Context, a *cmdenv.App, from *archive.Archive, i
 	if err != nil || len(runs) == 0 {
 		return err
 	}
-	ids := make([]int64, len(runs))
-	for i, run := range runs {
-		ids[i] = run.ID
-	}
+	ids := moreslices.Map(runs, func(run record.Run) int64 { return run.ID })
 	verdicts, err := from.Verdicts(ctx, ids...)
 	if err != nil {
 		return err

@@ -8,8 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -46,7 +50,7 @@ func Plugin(a *cmdenv.App) *cobra.Command {
 		},
 	}
 	setup.register(describe.Flags())
-	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/reference/json.md)")
+	cmdenv.JSONFlag(describe, &asJSON)
 	cmd.AddCommand(describe, checkCommand(a), pluginNewCommand(a))
 	return cmd
 }
@@ -64,16 +68,9 @@ func printDescription(a *cmdenv.App, d DescriptionDocument, path string) error {
 	if d.Engine != nil && !*d.Engine {
 		add("engine", "none: benchctl's own engine generates the load in a separate process")
 	}
-	ops, capabilities := []string{}, []string{}
-	for _, op := range d.Ops {
-		ops = append(ops, op.String())
-	}
-	for _, c := range d.Capabilities {
-		capabilities = append(capabilities, string(c))
-	}
-	add("operations", strings.Join(ops, ", "))
-	if len(capabilities) > 0 {
-		add("capabilities", strings.Join(capabilities, ", "))
+	add("operations", strings.Join(moreslices.Map(d.Ops, sample.Op.String), ", "))
+	if len(d.Capabilities) > 0 {
+		add("capabilities", load.Words[driver.Capability](d.Capabilities).String())
 	}
 	for _, fact := range d.guaranteeRows() {
 		add(fact[0], fact[1])

@@ -37,9 +37,7 @@ already passes the conformance suite. See docs/guides/adding-a-store.md.`,
 					return cmdenv.Usagef("a plugin for %s already exists at %s: choose another name", p.Name, found.Path)
 				}
 			}
-			if output == "" {
-				output = p.Name
-			}
+			output = cmp.Or(output, p.Name)
 			var err error
 			if p.Version, p.Source, err = required(p.Source); err != nil {
 				return &cmdenv.UsageError{Err: err}

@@ -13,11 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// resumeCommand returns the command line that resumes an experiment.
-func resumeCommand(a *cmdenv.App, id int64) string {
-	return fmt.Sprintf("benchctl run --resume %d%s", id, a.ArchiveFlag())
-}
-
 // ResumeFlags lists the flags allowed with --resume. Only --repeat changes the plan's runs.
 var ResumeFlags = []string{
 	"resume", "repeat", "allow", "storage-limit", "free-space", "connection-limit", "allow-changed-plugin", "trust-plan", "locked",
@@ -108,6 +103,6 @@ func (e *execution) adviseResume(job *runner.Job, result *runner.Result) {
 		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > result.Attempts.OutOfMemory
 	}
 	if unfinished {
-		fmt.Fprintf(e.Stderr, "to resume: %s%s\n", resumeCommand(e.App, outcome.Experiment), e.flags.reportFlag())
+		fmt.Fprintf(e.Stderr, "to resume: benchctl run --resume %d%s%s\n", outcome.Experiment, e.ArchiveFlag(), e.flags.reportFlag())
 	}
 }

@@ -121,10 +121,7 @@ func (s *Spec) noteOmitted(counts []int, noun string) {
 	if len(counts) == 0 {
 		return
 	}
-	var texts []string
-	for _, n := range counts {
-		texts = append(texts, format.Count(n, noun))
-	}
+	texts := moreslices.Map(counts, func(n int) string { return format.Count(n, noun) })
 	s.NoteAdaptation("no runs with " + strings.Join(texts, " or ") + ", which would need their own warm-up")
 }
 

@@ -36,6 +36,18 @@ type Origins struct {
 	Budget   Origin
 }
 
+// Fix keeps the planner from changing the settings whose flags were given.
+func (o *Origins) Fix(given func(flag string) bool) {
+	byFlag := map[string]*Origin{
+		"paired": &o.Pairing, "nodes": &o.Nodes, "threads": &o.Threads, "duration": &o.Duration, "repeat": &o.Repeat, "budget": &o.Budget,
+	}
+	for flag, origin := range byFlag {
+		if given(flag) {
+			*origin = Fixed
+		}
+	}
+}
+
 // MarkAsDefaults declares that the user chose none of the spec's settings, as in a suite. Only those of an
 // experiment that repeats until its headline is decided can then change.
 func (s *Spec) MarkAsDefaults() {
@@ -130,11 +142,7 @@ func (s Spec) withComparisonDefaults() Spec {
 
 // markDefaultSizes marks the cluster sizes as defaults unless the user chose them, so that [Spec.KeepMainSizes] may reduce them.
 func (s *Spec) markDefaultSizes() {
-	hasOwnSizes := func(setup Setup) bool {
-		isDefault := s.DefaultNodes || setup.DefaultNodes
-		return !isDefault || !slices.Equal(setup.Nodes, Defaults().Setups[0].Nodes)
-	}
-	if s.Origins.Nodes == Stated && len(s.Workloads[0].Nodes) == 0 && !slices.ContainsFunc(s.Setups, hasOwnSizes) {
+	if s.Origins.Nodes == Stated && len(s.Workloads[0].Nodes) == 0 && !slices.ContainsFunc(s.Setups, s.choosesNodes) {
 		s.Origins.Nodes = Default
 	}
 }

@@ -115,14 +115,7 @@ func (p *Plan) chosenRuns() (runs []PlannedRun) {
 
 // keepMethod keeps the repeats and the pairing that someone chose, and leaves the others to the planner.
 func (s *Spec) keepMethod(p *Plan, file Spec, typed func(flag string) bool) {
-	for flag, origin := range map[string]*Origin{
-		"paired": &s.Origins.Pairing, "nodes": &s.Origins.Nodes, "threads": &s.Origins.Threads,
-		"duration": &s.Origins.Duration, "repeat": &s.Origins.Repeat, "budget": &s.Origins.Budget,
-	} {
-		if typed(flag) {
-			*origin = Fixed
-		}
-	}
+	s.Origins.Fix(typed)
 	ranOnce := p.Kind() == design.PlainKind && s.Repeat == 1
 	plansItself := len(s.Workloads) == 1 && (p.Kind() == design.HeadlineKind || ranOnce)
 	budgetWithoutFile := p.Budget != 0 && !p.SoftBudget && p.Source == ""

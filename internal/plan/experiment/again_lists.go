@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -35,7 +36,7 @@ func including[T comparable](list []T, value T) []T {
 }
 
 // setupsOf returns few setups that cover the runs. Each run joins the first group that its lists can describe.
-func setupsOf(runs []PlannedRun) (setups []Setup) {
+func setupsOf(runs []PlannedRun) []Setup {
 	var groups [][]PlannedRun
 	for _, same := range selection.Partition(runs, func(r PlannedRun) string { return r.Setup + " " + r.Deployment() }) {
 		run := same[0].offNetwork()
@@ -46,10 +47,7 @@ func setupsOf(runs []PlannedRun) (setups []Setup) {
 		}
 		groups[at] = append(groups[at], run)
 	}
-	for _, group := range groups {
-		setups = append(setups, setupOf(group))
-	}
-	return setups
+	return moreslices.Map(groups, setupOf)
 }
 
 // offNetwork is the inverse of [PlannedRun.onNetwork].
@@ -206,10 +204,7 @@ type omission struct {
 }
 
 func (o omission) of(settings map[string]string) string {
-	values := make([]string, len(o.keys))
-	for i, key := range o.keys {
-		values[i] = strconv.Quote(settings[key])
-	}
+	values := moreslices.Map(o.keys, func(key string) string { return strconv.Quote(settings[key]) })
 	return strings.Join(values, " ")
 }
 
@@ -248,7 +243,7 @@ func (s *Spec) omitCombinations(archived []PlannedRun) error {
 		return err
 	}
 	listed, ran := settingsOf(product), settingsOf(archived)
-	var varying, shared []string
+	var varying []string
 	for _, settings := range listed {
 		for key, value := range settings {
 			differs := func(other map[string]string) bool { return other[key] != value }
@@ -257,11 +252,7 @@ func (s *Spec) omitCombinations(archived []PlannedRun) error {
 			}
 		}
 	}
-	for _, key := range varying {
-		if !strings.HasPrefix(key, "store") {
-			shared = append(shared, key)
-		}
-	}
+	shared := moreslices.Filter(varying, func(key string) bool { return !strings.HasPrefix(key, "store") })
 	for _, keys := range [][]string{varying, shared} {
 		o := omission{keys, map[string]bool{}}
 		for _, settings := range listed {

@@ -102,9 +102,7 @@ func timersOf(l *load.Load, threads int) (timers int) {
 // servingNodes returns the fewest nodes that share a run's connections. Client groups can target
 // one node, and a failover can move all sessions to one.
 func servingNodes(run PlannedRun) int {
-	l := run.Load
-	hasFaults := slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return len(p.Faults) > 0 })
-	if hasFaults || slices.ContainsFunc(l.Groups, load.Group.Aimed) {
+	if run.HasFaults() || slices.ContainsFunc(run.Load.Groups, load.Group.Aimed) {
 		return 1
 	}
 	return run.Nodes

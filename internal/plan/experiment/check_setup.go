@@ -8,13 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
-
-// CheckEnv rejects a variable that cannot be added to the environment of plugins and
-// nodes.
-func CheckEnv(name, value string) error { return process.CheckEnv(name, value) }
 
 // CheckEndpoints rejects unusable and duplicate endpoints. Each endpoint must be a
 // different node.

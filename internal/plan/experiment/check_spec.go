@@ -28,15 +28,8 @@ func (s Spec) check() error {
 	if err := s.checkDecided(); err != nil {
 		return err
 	}
-	for _, threads := range s.Threads {
-		if err := checkNumber("threads", usererr.ChangeThreads, threads, protocol.MaxThreads); err != nil {
-			return err
-		}
-	}
-	for _, setup := range s.Setups {
-		if err := s.checkSetup(setup); err != nil {
-			return err
-		}
+	if err := s.checkThreadsAndSetups(); err != nil {
+		return err
 	}
 	if err := s.checkWorkloads(); err != nil {
 		return err
@@ -48,6 +41,20 @@ func (s Spec) check() error {
 		return err
 	}
 	return checkRunCount(s.size())
+}
+
+func (s Spec) checkThreadsAndSetups() error {
+	for _, threads := range s.Threads {
+		if err := checkNumber("threads", usererr.ChangeThreads, threads, protocol.MaxThreads); err != nil {
+			return err
+		}
+	}
+	for _, setup := range s.Setups {
+		if err := s.checkSetup(setup); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // checkKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.

@@ -7,9 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
@@ -21,7 +23,8 @@ var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "profile", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "fair", "brief_single_node",
 		"other_setups_for", "other_sizes_for", "share_connections", "scorecard", "require", "budget", "precision", "fail_on_inconclusive", "sizing"}
-	setupFields    = slices.Concat([]string{"name", "nodes"}, dimensionFields(), []string{"hardware", "options", "env", "endpoints", "server_metrics"})
+	setupFields = slices.Concat([]string{"name", "nodes"}, moreslices.Map(dimension.All, (*dimension.Dimension).Field),
+		[]string{"hardware", "options", "env", "endpoints", "server_metrics"})
 	workloadFields = []string{"workload", "params", "threads", "nodes", "reads", "repeat", "paired", "fail_on", "raise"}
 )
 
@@ -120,7 +123,7 @@ func (r *reading) terms(top map[string]yamlfile.Entry) {
 		}
 	})
 	r.Field(top, "until_decided", func(e yamlfile.Entry) {
-		margin, err := ParseMargin(r.TextOf(e))
+		margin, err := stats.ParseMargin(r.TextOf(e))
 		if err != nil {
 			r.Fail(r.At(e.Value), "until_decided: %v", err)
 		}
@@ -153,10 +156,7 @@ func (r *reading) terms(top map[string]yamlfile.Entry) {
 	})
 	r.Field(top, "scorecard", func(e yamlfile.Entry) { r.Scorecard = r.Boolean(e) })
 	r.Field(top, "profile", func(e yamlfile.Entry) {
-		var names []string
-		for _, kind := range r.Items(e) {
-			names = append(names, r.value(kind))
-		}
+		names := moreslices.Map(r.Items(e), r.value)
 		var err error
 		if r.Profile, err = ParseProfile(names); err != nil {
 			r.Fail(r.At(e.Value), "profile: %v", err)
@@ -167,7 +167,7 @@ func (r *reading) terms(top map[string]yamlfile.Entry) {
 	r.Field(top, "verify", func(e yamlfile.Entry) {
 		r.Verify = load.Verify(r.TextOf(e))
 		if !slices.Contains(load.Verifications, r.Verify) {
-			r.Fail(r.At(e.Value), "verify: invalid value %q: want one of %s", r.Verify, verifications())
+			r.Fail(r.At(e.Value), "verify: invalid value %q: want one of %s", r.Verify, load.Words[load.Verify](load.Verifications))
 		}
 	})
 	r.Field(top, "key_prefix", func(e yamlfile.Entry) {
@@ -346,12 +346,4 @@ func message(err error) string {
 		return mistake.Msg
 	}
 	return err.Error()
-}
-
-func verifications() string {
-	var names []string
-	for _, v := range load.Verifications {
-		names = append(names, string(v))
-	}
-	return strings.Join(names, ", ")
 }

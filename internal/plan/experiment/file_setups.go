@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/limits"
@@ -37,7 +38,7 @@ func (r *reading) setup(node yamlfile.Node) Setup {
 		for _, variable := range r.Entries(e.Value, "env") {
 			r.Try(func() {
 				setup.Env[variable.Name] = r.freeText(variable)
-				if err := CheckEnv(variable.Name, setup.Env[variable.Name]); err != nil {
+				if err := process.CheckEnv(variable.Name, setup.Env[variable.Name]); err != nil {
 					r.Fail(variable.At, "%v", err)
 				}
 			})
@@ -70,13 +71,6 @@ func (r *reading) setup(node yamlfile.Node) Setup {
 	})
 	setup.DefaultNodes = !given
 	return setup
-}
-
-func dimensionFields() (names []string) {
-	for _, d := range dimension.All {
-		names = append(names, d.Field())
-	}
-	return names
 }
 
 func (r *reading) dimensionValues(d *dimension.Dimension, e yamlfile.Entry) []string {

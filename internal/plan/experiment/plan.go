@@ -34,11 +34,7 @@ func (p *Plan) NeedsConsent(run PlannedRun) bool {
 
 // EffectNames returns the names by which the user allows the effects.
 func EffectNames(effects []load.Effect) []string {
-	var names []string
-	for _, e := range effects {
-		names = append(names, string(e))
-	}
-	return names
+	return moreslices.Map(effects, func(e load.Effect) string { return string(e) })
 }
 
 // EffectOverload is the effect of every capacity search on an existing cluster.

@@ -50,9 +50,5 @@ func (p *Plan) firstRepeat() []PlannedRun {
 }
 
 func positionsOfRuns(runs []PlannedRun) []int {
-	positions := make([]int, len(runs))
-	for i, run := range runs {
-		positions[i] = run.Position
-	}
-	return positions
+	return moreslices.Map(runs, func(run PlannedRun) int { return run.Position })
 }

@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/limits"
-	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
 
@@ -89,15 +87,5 @@ func (s Spec) checkWorkload(w Workload) error {
 	if err := CheckRepeat(own.repeats()); err != nil {
 		return err
 	}
-	for _, threads := range w.Threads {
-		if err := checkNumber("threads", usererr.ChangeThreads, threads, protocol.MaxThreads); err != nil {
-			return err
-		}
-	}
-	for _, setup := range own.Setups {
-		if err := own.checkSetup(setup); err != nil {
-			return err
-		}
-	}
-	return nil
+	return own.checkThreadsAndSetups()
 }

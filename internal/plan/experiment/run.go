@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
@@ -177,11 +178,7 @@ func (p *Plan) Definitions() []*workload.Definition {
 
 // Workloads returns name@version of the plan's workloads.
 func (p *Plan) Workloads() []string {
-	var refs []string
-	for _, d := range p.Definitions() {
-		refs = append(refs, d.Ref())
-	}
-	return refs
+	return moreslices.Map(p.Definitions(), (*workload.Definition).Ref)
 }
 
 // DriverSetup returns the setup to send to a run's plugin, with option defaults filled in.
@@ -247,13 +244,7 @@ type Refused struct{ Reason string }
 
 func (r *Refused) Error() string { return r.Reason }
 
-func names(ops []sample.Op) string {
-	texts := make([]string, len(ops))
-	for i, op := range ops {
-		texts[i] = op.String()
-	}
-	return strings.Join(texts, ", ")
-}
+func names(ops []sample.Op) string { return strings.Join(moreslices.Map(ops, sample.Op.String), ", ") }
 
 // ErrViolated matches the failure of a run in which the store lost or contradicted an
 // acknowledged operation. The finding stands even if other runs pass.

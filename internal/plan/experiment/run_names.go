@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -13,10 +14,7 @@ func (p *Plan) name() {
 		p.nameSteps()
 		return
 	}
-	rows := make([]Planned, len(p.Runs))
-	for i, run := range Masked(p.Runs) {
-		rows[i] = run.Planned(p.Labels)
-	}
+	rows := moreslices.Map(Masked(p.Runs), func(run PlannedRun) Planned { return run.Planned(p.Labels) })
 	keys := selection.Series(rows)
 	values := make([]string, len(keys))
 	for i, row := range rows {

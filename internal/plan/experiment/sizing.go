@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -97,12 +98,7 @@ func (p *Plan) Candidates() (candidates []Candidate) {
 		candidates[i].Settings = nameSetup(row, rows, "nodes")
 	}
 	keys := selection.Series(rows)
-	values := func(c Candidate) (values []string) {
-		for _, key := range keys {
-			values = append(values, c.Runs[0].Planned(p.Labels).Value(key))
-		}
-		return values
-	}
+	values := func(c Candidate) []string { return moreslices.Map(keys, c.Runs[0].Planned(p.Labels).Value) }
 	slices.SortStableFunc(candidates, func(a, b Candidate) int { return selection.Order(keys, values(a), values(b)) })
 	return candidates
 }

@@ -17,10 +17,6 @@ import (
 // decided.
 const MaxBlocks = 40
 
-// ParseMargin parses a percentage within which two results count as equal, and returns it
-// as a fraction.
-func ParseMargin(text string) (float64, error) { return stats.ParseMargin(text) }
-
 func isMargin(share float64) bool { return share > 0 && share < 1 }
 
 // DecideWithin makes the experiment stop as soon as every pair is decided within the

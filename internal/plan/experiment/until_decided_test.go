@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -41,12 +42,12 @@ func manyStores(n int) []string {
 
 func TestMargins(t *testing.T) {
 	for text, want := range map[string]float64{"5%": 0.05, "5 %": 0.05, "2.5%": 0.025, "99%": 0.99, "7%": 0.07} {
-		if got, err := experiment.ParseMargin(text); err != nil || got != want {
+		if got, err := stats.ParseMargin(text); err != nil || got != want {
 			t.Errorf("%s: %v, %v", text, got, err)
 		}
 	}
 	for _, text := range []string{"", "5", "0.05", "0%", "100%", "-5%", "five%", "1e1%", "5%%"} {
-		if got, err := experiment.ParseMargin(text); err == nil || err.Error() != fmt.Sprintf("%q is not a percentage above 0 and below 100, such as 5%%", text) {
+		if got, err := stats.ParseMargin(text); err == nil || err.Error() != fmt.Sprintf("%q is not a percentage above 0 and below 100, such as 5%%", text) {
 			t.Errorf("%s: %v, %v", text, got, err)
 		}
 	}

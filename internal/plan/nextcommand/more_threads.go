@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/limits"
 )
 
@@ -32,9 +33,5 @@ func WithThreads(command string, counts []int) string {
 	if len(counts) == 0 || !slices.Contains(words, "run") || slices.Contains(words, "--") {
 		return ""
 	}
-	texts := make([]string, len(counts))
-	for i, n := range counts {
-		texts[i] = strconv.Itoa(n)
-	}
-	return withoutFlags(command, "threads") + " --threads " + strings.Join(texts, ",")
+	return withoutFlags(command, "threads") + " --threads " + strings.Join(moreslices.Map(counts, strconv.Itoa), ",")
 }
