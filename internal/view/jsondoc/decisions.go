@@ -70,15 +70,7 @@ type Foresight struct {
 }
 
 // NewForesight copies the documented fields of a [difference.Foresight].
-func NewForesight(f difference.Foresight) Foresight {
-	return Foresight{
-		Runs:   f.Runs,
-		Share:  f.Share,
-		Worst:  f.Worst,
-		Of:     f.Of,
-		Double: f.Double,
-	}
-}
+func NewForesight(f difference.Foresight) Foresight { return Foresight(f) }
 
 // Decisions holds the results of an experiment that runs until it is decided (a sequential test).
 type Decisions struct {

@@ -1,6 +1,7 @@
 // Package jsondoc has the documents that commands print with --json. Its structs are the schema, and
 // docs/reference/json-fields.md is generated from their comments. Each is filled from the working structs by
-// the function below it, so those can change without breaking a user's script.
+// the function below it, so those can change without breaking a user's script. Where both have the same fields,
+// that function is a conversion. If it stops compiling, copy the fields one by one.
 package jsondoc
 
 import (

@@ -25,18 +25,4 @@ type ExistingCluster struct {
 }
 
 // NewExistingCluster copies the documented fields of a [safety.Review].
-func NewExistingCluster(r safety.Review) ExistingCluster {
-	return ExistingCluster{
-		Cluster:       r.Cluster,
-		OtherNames:    r.OtherNames,
-		Nodes:         r.Nodes,
-		Members:       r.Members,
-		Writes:        r.Writes,
-		Storage:       r.Storage,
-		StorageAdvice: r.StorageAdvice,
-		Connections:   r.Connections,
-		Remains:       r.Remains,
-		Effects:       r.Effects,
-		Omitted:       r.Omitted,
-	}
-}
+func NewExistingCluster(r safety.Review) ExistingCluster { return ExistingCluster(r) }

@@ -224,11 +224,4 @@ type HistoryPart struct {
 	Name  string `json:"name"` // prefixed with its phase if it occurs in several
 }
 
-func newHistoryPart(p history.Part) HistoryPart {
-	return HistoryPart{
-		Phase: p.Phase,
-		Group: p.Group,
-		Op:    p.Op,
-		Name:  p.Name,
-	}
-}
+func newHistoryPart(p history.Part) HistoryPart { return HistoryPart(p) }

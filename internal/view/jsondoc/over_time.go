@@ -58,13 +58,7 @@ type OverTimeSetup struct {
 	Settings string `json:"settings,omitempty"` // the other settings that vary within the experiment
 }
 
-func newOverTimeSetup(s history.Setup) OverTimeSetup {
-	return OverTimeSetup{
-		Nodes:    s.Nodes,
-		Threads:  s.Threads,
-		Settings: s.Settings,
-	}
-}
+func newOverTimeSetup(s history.Setup) OverTimeSetup { return OverTimeSetup(s) }
 
 // OverTimeOperation is an operation, or a phase if the metric covers all of its operations.
 type OverTimeOperation struct {
@@ -74,14 +68,7 @@ type OverTimeOperation struct {
 	Name  string `json:"name"` // for people, such as "writes"
 }
 
-func newOverTimeOperation(o history.Operation) OverTimeOperation {
-	return OverTimeOperation{
-		Phase: o.Phase,
-		Group: o.Group,
-		Op:    o.Op,
-		Name:  o.Name,
-	}
-}
+func newOverTimeOperation(o history.Operation) OverTimeOperation { return OverTimeOperation(o) }
 
 // OverTimeExperiment is the result of one experiment, and what was different from the one before it.
 type OverTimeExperiment struct {
@@ -225,15 +212,7 @@ type OverTimeOutage struct {
 	AtLeast  bool          `json:"at_least,omitempty"`
 }
 
-func newOverTimeOutage(o *history.Outage) *OverTimeOutage {
-	if o == nil {
-		return nil
-	}
-	return &OverTimeOutage{
-		Duration: o.Duration,
-		AtLeast:  o.AtLeast,
-	}
-}
+func newOverTimeOutage(o *history.Outage) *OverTimeOutage { return (*OverTimeOutage)(o) }
 
 // RecordedChange is a known difference between two experiments.
 type RecordedChange struct {
@@ -316,13 +295,4 @@ type OverTimeCell struct {
 	Marked  bool     `json:"marked"`  // the list has this shift
 }
 
-func newOverTimeCell(c history.ComparedCell) OverTimeCell {
-	return OverTimeCell{
-		Metric:  c.Metric,
-		Before:  c.Before,
-		After:   c.After,
-		Change:  c.Change,
-		Control: c.Control,
-		Marked:  c.Marked,
-	}
-}
+func newOverTimeCell(c history.ComparedCell) OverTimeCell { return OverTimeCell(c) }

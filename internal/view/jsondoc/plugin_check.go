@@ -46,14 +46,4 @@ type CheckStep struct {
 	Answer    string        `json:"answer"`
 }
 
-func newCheckStep(s conformance.Step) CheckStep {
-	return CheckStep{
-		Session:   s.Session,
-		From:      s.From,
-		To:        s.To,
-		Operation: s.Operation,
-		Key:       s.Key,
-		Value:     s.Value,
-		Answer:    s.Answer,
-	}
-}
+func newCheckStep(s conformance.Step) CheckStep { return CheckStep(s) }

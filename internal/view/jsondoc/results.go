@@ -81,15 +81,7 @@ type Setup struct {
 	Options map[string]string `json:"options,omitempty"` // non-empty options, and added environment variables as env.NAME
 }
 
-func newSetup(s comparison.Setup) Setup {
-	return Setup{
-		Store:   s.Store,
-		Version: s.Version,
-		Nodes:   s.Nodes,
-		Runs:    s.Runs,
-		Options: s.Options,
-	}
-}
+func newSetup(s comparison.Setup) Setup { return Setup(s) }
 
 // Target is the result of one absolute target for one series. It passes only if every run of the series meets the
 // target.
@@ -157,13 +149,4 @@ type Affected struct {
 	Severity record.Severity `json:"severity"` // may be lower than the caveat's severity
 }
 
-func newAffected(a comparison.Affected) Affected {
-	return Affected{
-		Workload: a.Workload,
-		Series:   a.Series,
-		Phase:    a.Phase,
-		Group:    a.Group,
-		Op:       a.Op,
-		Severity: a.Severity,
-	}
-}
+func newAffected(a comparison.Affected) Affected { return Affected(a) }

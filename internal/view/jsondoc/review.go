@@ -95,13 +95,7 @@ type ReviewCondition struct {
 	Text  string `json:"text"`
 }
 
-func newReviewCondition(c concluded.ReviewCondition) ReviewCondition {
-	return ReviewCondition{
-		Kind:  c.Kind,
-		Store: c.Store,
-		Text:  c.Text,
-	}
-}
+func newReviewCondition(c concluded.ReviewCondition) ReviewCondition { return ReviewCondition(c) }
 
 // ReviewColumn is a store in one version.
 type ReviewColumn struct {
@@ -110,13 +104,7 @@ type ReviewColumn struct {
 	Version string `json:"version,omitempty"`
 }
 
-func newReviewColumn(c scorecard.Column) ReviewColumn {
-	return ReviewColumn{
-		Name:    c.Name,
-		Store:   c.Store,
-		Version: c.Version,
-	}
-}
+func newReviewColumn(c scorecard.Column) ReviewColumn { return ReviewColumn(c) }
 
 // ReviewRow is one result or property of all columns.
 type ReviewRow struct {
@@ -195,11 +183,4 @@ type ReviewResult struct {
 	Invalid    bool     `json:"invalid,omitempty"`
 }
 
-func newReviewResult(r question.Result) ReviewResult {
-	return ReviewResult{
-		Experiment: r.Experiment,
-		Text:       r.Text,
-		Value:      r.Value,
-		Invalid:    r.Invalid,
-	}
-}
+func newReviewResult(r question.Result) ReviewResult { return ReviewResult(r) }

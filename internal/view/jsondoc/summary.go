@@ -211,19 +211,7 @@ type Wait struct {
 	Max   float64 `json:"most"`
 }
 
-func newWait(w summary.Wait) Wait {
-	return Wait{
-		Store:   w.Store,
-		Nodes:   w.Nodes,
-		Threads: w.Threads,
-		Key:     w.Key,
-		From:    w.From,
-		To:      w.To,
-		Count:   w.Count,
-		Min:     w.Min,
-		Max:     w.Max,
-	}
-}
+func newWait(w summary.Wait) Wait { return Wait(w) }
 
 // Contradiction is the largest difference between two experiments that measured the same setup, and that disagree too
 // much to be pooled.
@@ -237,17 +225,7 @@ type Contradiction struct {
 	Ratio  float64 `json:"ratio"` // of the primary metric, after to before
 }
 
-func newContradiction(c summary.Contradiction) Contradiction {
-	return Contradiction{
-		Before: c.Before,
-		After:  c.After,
-		Series: c.Series,
-		Phase:  c.Phase,
-		Group:  c.Group,
-		Op:     c.Op,
-		Ratio:  c.Ratio,
-	}
-}
+func newContradiction(c summary.Contradiction) Contradiction { return Contradiction(c) }
 
 // ExperimentFinding is the conclusion from the selected runs of one experiment.
 type ExperimentFinding struct {
@@ -279,12 +257,7 @@ type Suggestion struct {
 	Command string `json:"command"`
 }
 
-func newSuggestion(s summary.Suggestion) Suggestion {
-	return Suggestion{
-		Text:    s.Text,
-		Command: s.Command,
-	}
-}
+func newSuggestion(s summary.Suggestion) Suggestion { return Suggestion(s) }
 
 // Unfinished identifies an experiment that has runs left to execute.
 type Unfinished struct {
@@ -292,12 +265,4 @@ type Unfinished struct {
 	Command    string `json:"command,omitempty"` // resumes the experiment; empty while it is running
 }
 
-func newUnfinished(u *summary.Unfinished) *Unfinished {
-	if u == nil {
-		return nil
-	}
-	return &Unfinished{
-		Experiment: u.Experiment,
-		Command:    u.Command,
-	}
-}
+func newUnfinished(u *summary.Unfinished) *Unfinished { return (*Unfinished)(u) }

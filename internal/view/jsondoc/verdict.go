@@ -176,16 +176,4 @@ type SlowRequests struct {
 	Percentile *float64 `json:"percentile_ns,omitempty"`
 }
 
-func newSlowRequests(r sizing.SlowRequests) SlowRequests {
-	return SlowRequests{
-		Measure:    r.Measure,
-		Phase:      r.Phase,
-		Class:      r.Class,
-		Requests:   r.Requests,
-		Slow:       r.Slow,
-		Allowed:    r.Allowed,
-		Low:        r.Low,
-		High:       r.High,
-		Percentile: r.Percentile,
-	}
-}
+func newSlowRequests(r sizing.SlowRequests) SlowRequests { return SlowRequests(r) }

@@ -82,12 +82,7 @@ type Param struct {
 	Unit workload.Unit `json:"unit,omitempty"`
 }
 
-func newParam(p comparison.Param) Param {
-	return Param{
-		Help: p.Help,
-		Unit: p.Unit,
-	}
-}
+func newParam(p comparison.Param) Param { return Param(p) }
 
 // Part identifies one operation in one measured phase, or in one client group of that phase.
 type Part struct {
@@ -97,14 +92,7 @@ type Part struct {
 	Name  string `json:"name"` // prefixed with its phase if it occurs in several
 }
 
-func newPart(p comparison.Part) Part {
-	return Part{
-		Phase: p.Phase,
-		Group: p.Group,
-		Op:    p.Op,
-		Name:  p.Name,
-	}
-}
+func newPart(p comparison.Part) Part { return Part(p) }
 
 // Series is a group of runs that differ only in when they ran.
 type Series struct {
@@ -171,18 +159,7 @@ type Latency struct {
 	Max  stats.Estimate `json:"max_ns"`
 }
 
-func newLatency(l *comparison.Latency) *Latency {
-	if l == nil {
-		return nil
-	}
-	return &Latency{
-		P50:  l.P50,
-		P90:  l.P90,
-		P99:  l.P99,
-		P999: l.P999,
-		Max:  l.Max,
-	}
-}
+func newLatency(l *comparison.Latency) *Latency { return (*Latency)(l) }
 
 // Phase is the result of one measured phase of a series, over all operations.
 type Phase struct {
