@@ -132,7 +132,7 @@ func (v *answerView) add(blocks ...document.Block) {
 		case document.Caption:
 			v.addText("caption", b.Title+b.Rest)
 		case document.Alert:
-			v.addText("alert", format.If(b.Label != "", b.Label+": ")+b.Text)
+			v.addText("alert", b.Text)
 		case document.Paragraph:
 			v.addText("prose", string(b))
 		case document.Sentences:

@@ -37,8 +37,8 @@ func TestBlocksInBothFormats(t *testing.T) {
 func TestBlocksEscapeTheirText(t *testing.T) {
 	const s = "<b>\x1b"
 	for _, b := range []Block{
-		Heading(1, s), Headline(s), Paragraph(s), Literal(s), Sentences{s}, Caption{s, s}, Alert{s, s}, LabeledCommand{s, s}, Numbered{s},
-		List{{Term: Span{Text: s}, Text: s}, {Text: s, Literal: true}}, Table{Columns: []Column{{Name: s}}, Rows: [][]string{{s}}},
+		Heading(1, s), Headline(s), Paragraph(s), Literal(s), Sentences{s}, Caption{s, s}, Alert{s}, LabeledCommand{s, s}, Numbered{s},
+		List{{Text: s}, {Text: s, Literal: true}}, Table{Columns: []Column{{Name: s}}, Rows: [][]string{{s}}},
 		GroupedTable{[]string{s}, []GroupedRow{{s, s, []string{s}}}},
 	} {
 		text, markdown := b.render(Text), b.render(Markdown)

@@ -15,7 +15,6 @@ type List []Item
 // Item is an entry of a list.
 type Item struct {
 	Bullet  string // for a terminal
-	Term    Span   // optional; precedes the text
 	Text    string
 	Literal bool    // see [Literal]
 	Command Command // optional; follows the text on lines of its own
@@ -69,9 +68,6 @@ func (l List) render(f Format) string {
 			text = escape.MarkdownBlock(item.Text)
 		default:
 			text = escape.MarkdownProse(item.Text)
-		}
-		if item.Term.Text != "" {
-			text = item.Term.inline(f) + ": " + text
 		}
 		b.WriteString(bullet + " " + text + "\n" + item.Command.render(f))
 	}

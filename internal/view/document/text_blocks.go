@@ -83,14 +83,11 @@ func (c Caption) render(f Format) string {
 	return Paragraph(c.Title + c.Rest).render(f)
 }
 
-// Alert is a warning with an optional label. It is a block quote in Markdown.
-type Alert struct{ Label, Text string }
+// Alert is a warning. It is a block quote in Markdown.
+type Alert struct{ Text string }
 
 func (a Alert) render(f Format) string {
 	text := Paragraph(a.Text).render(f)
-	if a.Label != "" {
-		text = Span{Text: a.Label + ":", Style: Bold}.inline(f) + " " + text
-	}
 	if f == Markdown {
 		return "> " + text
 	}
@@ -124,37 +121,13 @@ func (c LabeledCommand) render(f Format) string {
 }
 
 // Code is preformatted text, such as a file or a log.
-type Code struct{ Language, Text string }
+type Code struct{ Text string }
 
 func (c Code) render(f Format) string {
 	if f == Markdown {
-		return escape.MarkdownFence(c.Language, c.Text)
+		return escape.MarkdownFence("", c.Text)
 	}
 	return "  " + indentRest(format.Plain(c.Text)) + "\n"
-}
-
-// Style is the emphasis of a span.
-type Style string
-
-// Bold is a style, as its Markdown delimiter.
-const Bold Style = "**"
-
-// Span is text within a line. A terminal shows neither its link nor its style.
-type Span struct {
-	Text    string
-	Address string // optional; not escaped
-	Style   Style
-}
-
-func (s Span) inline(f Format) string {
-	if f == Text {
-		return plain(s.Text)
-	}
-	text := escape.Markdown(s.Text)
-	if s.Address != "" {
-		text = "[" + text + "](" + s.Address + ")"
-	}
-	return string(s.Style) + text + string(s.Style)
 }
 
 // line ends text with a newline, unless it is empty.

@@ -21,8 +21,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-func formatNanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns) }
-
 // method describes how the results were measured.
 func (r Review) method() []string {
 	var notes []string
@@ -88,7 +86,7 @@ func describeDurations(w *concluded.Workload) string {
 	}
 	for _, phase := range w.Phases {
 		if seconds[phase] != nil {
-			phases = append(phases, fmt.Sprintf("%s %s", phase, formatNanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
+			phases = append(phases, fmt.Sprintf("%s %s", phase, metric.Nanoseconds.Format(stats.Summarize(seconds[phase]).Value*1e9)))
 		}
 	}
 	if phases == nil {

@@ -4,7 +4,6 @@ import (
 	"io"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -21,39 +20,23 @@ type OnePager struct {
 	Title      string
 	Comparison *concluded.Comparison // nil if no run is complete
 	Review     *concluded.Review
-	Gate       *gate.Gate
-	Evidence   []string // for the causes of the gate's regressions and suspect results
-	Missing    int      // planned runs that have no result
-	Violated   int      // runs that failed verification
+	Missing    int // planned runs that have no result
+	Violated   int // runs that failed verification
 	Notes      []string
 	Details    string // a command that prints more
 }
 
-// verdict returns the verdict of the comparison, or else draws it from the report's fields. It
-// is nil if there is nothing to judge.
+// verdict returns the verdict of the comparison, or nil if there is nothing to judge.
 func (p OnePager) verdict() *verdict.Verdict {
-	switch {
-	case p.Comparison != nil && p.Comparison.Verdict != nil:
-		return p.Comparison.Verdict
-	case p.Gate == nil:
+	if p.Comparison == nil {
 		return nil
 	}
-	j := verdict.Judgement{Title: p.Title, Gate: p.Gate, Attempts: p.attempts()}
-	if p.Comparison != nil {
-		j.Comparison = p.Comparison.Comparison
-	}
-	v := j.Verdict()
-	v.Evidence = p.Evidence
-	return v
-}
-
-func (p OnePager) attempts() verdict.Attempts {
-	return verdict.Attempts{Missing: p.Missing, Violated: p.Violated}
+	return p.Comparison.Verdict
 }
 
 func (p OnePager) notes(v *verdict.Verdict) (notes []string) {
 	if v == nil {
-		notes = p.attempts().Obstacles()
+		notes = verdict.Attempts{Missing: p.Missing, Violated: p.Violated}.Obstacles()
 	} else {
 		notes = slices.Concat(v.Notes, p.invalidating())
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/page"
 )
@@ -26,13 +27,15 @@ func TestGateListsResultsThatAreWorseButNearTheThreshold(t *testing.T) {
 					Store: store, Nodes: 1, Threads: 1, Phase: "set", Op: "set", Ops: 1000, Throughput: speed})
 			}
 		}
-		all, err := difference.By(comparisontest.Compare(t, records).Comparison, []string{"store"}, "a")
+		c := comparisontest.Compare(t, records)
+		all, err := difference.By(c.Comparison, []string{"store"}, "a")
 		if err != nil {
 			t.Fatal(err)
 		}
 		var text strings.Builder
 		gate := gate.Of(difference.Criteria{ByWorkload: map[string][]comparison.Threshold{all[0].Ref: {threshold}}}, all)
-		if err := (page.OnePager{Gate: gate}).WriteText(&text); err != nil {
+		c.Verdict = verdict.Judgement{Gate: gate}.Verdict()
+		if err := (page.OnePager{Comparison: c}).WriteText(&text); err != nil {
 			t.Fatal(err)
 		}
 		if got := text.String(); strings.Contains(got, heading) != want || !strings.Contains(got, " 1,000 ") {

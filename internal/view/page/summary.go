@@ -16,11 +16,9 @@ import (
 
 // Conclusion is the opening of a section: findings, the warnings about them, and a ranking.
 type Conclusion struct {
-	Overall  string // one sentence on several workloads
 	Findings []Finding
 	Basis    string   // the runs that the findings rest on, unless they are all selected runs
 	Others   []string // the findings of other selected experiments
-	Notes    string   // background on the findings
 	Alerts   []Alert
 	Advice   string       // how to settle an inconclusive result
 	Command  string       // the command that the advice refers to
