@@ -294,7 +294,7 @@ func (s *Server) addPictures(p *chartPage, figure chart.Figure, asked chartReque
 	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: asked.expression.String(), Inline: true}
 	pictures := figure.Pictures()
 	for _, picture := range pictures[:min(len(pictures), maxPictures)] {
-		shown, err := d.Draw(picture, nil)
+		shown, err := d.Draw(picture)
 		if err != nil {
 			return err
 		}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -21,12 +22,7 @@ var multiplesOf = map[Unit][]multiple{
 
 // Labels formats the positions of one axis without rounding, all in the same unit.
 func (u Unit) Labels(places []float64) []string {
-	label := u.exactLabels(places)
-	labels := make([]string, len(places))
-	for i, x := range places {
-		labels[i] = label(x)
-	}
-	return labels
+	return moreslices.Map(places, u.exactLabels(places))
 }
 
 // exactLabels returns a function that formats the given configured values in one unit.

@@ -111,10 +111,7 @@ func (f Figure) withoutEmptyPanels() Figure {
 
 // withLogSuffix marks an axis label as logarithmic.
 func withLogSuffix(label string) string {
-	if label == "" {
-		return logarithmic
-	}
-	return label + ", " + logarithmic
+	return format.JoinNames(label, logarithmic)
 }
 
 const logarithmic = "logarithmic"

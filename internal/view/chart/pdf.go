@@ -15,6 +15,7 @@ import (
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -49,10 +50,7 @@ func (c *pdfCanvas) SetLineWidth(w vg.Length) { c.doc.SetLineWidth(w.Points()) }
 
 // SetLineDash sets the dash pattern of lines.
 func (c *pdfCanvas) SetLineDash(dashes []vg.Length, offset vg.Length) {
-	lengths := make([]float64, len(dashes))
-	for i, d := range dashes {
-		lengths[i] = d.Points()
-	}
+	lengths := moreslices.Map(dashes, vg.Length.Points)
 	c.doc.SetDashPattern(lengths, offset.Points())
 }
 

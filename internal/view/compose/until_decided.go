@@ -170,10 +170,7 @@ func (d *Decisions) decision(pair difference.Decided, look difference.Look) []st
 
 // blocks formats a list of block counts.
 func blocks(at []int) string {
-	texts := make([]string, len(at))
-	for i, n := range at {
-		texts[i] = format.Integer(n)
-	}
+	texts := moreslices.Map(at, format.Integer)
 	return finding.List(texts) + " block" + format.If(at[len(at)-1] > 1, "s")
 }
 

@@ -107,7 +107,7 @@ func (d *Drawing) Kinds(ctx context.Context, w *concluded.Workload, suffix strin
 			if w.AboutSizing() {
 				shown, err = d.drawWhole(d.stampSlide(picture), chart.SlidePreset)
 			} else {
-				shown, err = d.Draw(picture, w)
+				shown, err = d.Draw(picture)
 			}
 			if errors.Is(err, chart.ErrEmpty) {
 				continue
@@ -151,8 +151,8 @@ func (d *Drawing) stamp(figure *chart.Figure) {
 	}
 }
 
-// Draw renders a figure of a workload and the tables of its values.
-func (d *Drawing) Draw(figure chart.Figure, _ *concluded.Workload) (page.Chart, error) {
+// Draw renders a figure and the tables of its values.
+func (d *Drawing) Draw(figure chart.Figure) (page.Chart, error) {
 	d.stamp(&figure)
 	return d.drawWhole(figure, chart.Slide)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -101,16 +102,11 @@ func makeNamesUnique(slides []*deckSlide) {
 }
 
 // chooseSlides returns the named slides in that order, or else those of the rule.
-func chooseSlides(all []*deckSlide, names []string) (deck []*deckSlide, _ error) {
+func chooseSlides(all []*deckSlide, names []string) ([]*deckSlide, error) {
 	if len(names) > 0 {
 		return choose(all, func(s *deckSlide) string { return s.name }, names)
 	}
-	for _, s := range all {
-		if !s.onRequest {
-			deck = append(deck, s)
-		}
-	}
-	return deck, nil
+	return moreslices.Filter(all, func(s *deckSlide) bool { return !s.onRequest }), nil
 }
 
 // choose returns the named slides in that order, or else all.
@@ -118,10 +114,7 @@ func choose[S *deckSlide | reviewfile.Section](all []S, nameOf func(S) string, n
 	if len(names) == 0 {
 		return all, nil
 	}
-	var known []string
-	for _, s := range all {
-		known = append(known, nameOf(s))
-	}
+	known := moreslices.Map(all, nameOf)
 	for n, name := range names {
 		i := slices.Index(known, name)
 		switch {

@@ -16,8 +16,7 @@ import (
 // lines groups runs into series for a line chart. One key is on the x axis, and the other
 // keys distinguish the series.
 type lines struct {
-	key    string
-	values []string // the key's values, in ascending order
+	values []string // the values of the key on the x axis, in ascending order
 	keys   []string // the keys that distinguish the series
 	series []selection.Group[*comparison.ComparedRun]
 
@@ -30,7 +29,7 @@ func linesOver(w *concluded.Workload, key string) lines {
 	keys := moreslices.Filter(w.Keys, func(k string) bool { return k != key })
 	values := selection.ValuesOf(runs, key)
 	slices.SortStableFunc(values, func(a, b string) int { return w.Order([]string{key}, []string{a}, []string{b}) })
-	ls := lines{key: key, values: values, keys: keys, variants: variantsOf(w, keys)}
+	ls := lines{values: values, keys: keys, variants: variantsOf(w, keys)}
 	ls.group(runs)
 	return ls
 }
