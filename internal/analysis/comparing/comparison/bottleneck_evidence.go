@@ -92,9 +92,8 @@ func LimitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 		e := hardware.Evidence{CPU: of(metric.CPUBusy), Generator: of(metric.GeneratorBusy), Disk: of(metric.DiskBusy),
 			Sync: of(metric.FsyncTime), RoundTrip: p.run.longestRoundTrip(p.name), Latency: float64(p.run.Threads) / ops * float64(time.Second),
 			Cores: p.run.nodesCores(), Throttled: of(metric.CPUThrottled)}
-		saturated := func(w record.Warning) bool { return w.Code == warning.GeneratorSaturated.Code }
 		// Earlier releases have only the warning.
-		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) {
+		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && warning.GeneratorSaturated.IsIn(p.run.Run) {
 			e.Generator = 1
 		}
 		measured = measured || e.CPU >= 0 || e.Generator >= 0 || e.Disk >= 0

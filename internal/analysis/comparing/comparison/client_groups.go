@@ -113,7 +113,6 @@ func groupsOf(phase string, rows []*Row) (groups []PhaseResult) {
 			}
 		}
 		p := PhaseResult{Name: phase, Group: of[0].Group, Throughput: Estimate(Totals(of), throughputOf), Offered: stats.Summarize(offered)}
-		p.Slack = slack(p.Offered.Value, of[0].Seconds)
 		groups = append(groups, p)
 	}
 	return groups

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -60,11 +61,7 @@ func (c *Comparison) Stores() []string {
 
 // Refs returns the comma-separated name@version of all workloads.
 func (c *Comparison) Refs() string {
-	var refs []string
-	for _, w := range c.Workloads {
-		refs = append(refs, w.Ref())
-	}
-	return strings.Join(refs, ", ")
+	return strings.Join(moreslices.Map(c.Workloads, (*Workload).Ref), ", ")
 }
 
 // HasBothSides reports whether some workload has runs on both sides. `side` maps a run's ID to its side.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -68,9 +69,7 @@ type diskUse struct {
 func disksOf(runs []*ComparedRun) (disks []*diskUse) {
 	var known []string
 	for _, r := range OnePerConfiguration(runs) {
-		if mount := r.Guarantees.DataMount; mount != "" && !slices.Contains(known, mount) {
-			known = append(known, mount)
-		}
+		known = moreslices.InsertSorted(known, r.Guarantees.DataMount)
 	}
 	for _, r := range runs {
 		if r.Fsync == 0 {

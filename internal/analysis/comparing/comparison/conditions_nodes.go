@@ -2,10 +2,8 @@ package comparison
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/hardware"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -29,12 +27,7 @@ func (r *ComparedRun) hasOwnCPU() bool {
 }
 
 // RanOutOfMemory reports whether a node was killed at its memory limit, or thrashed there until the run failed.
-func (r *ComparedRun) RanOutOfMemory() bool { return RanOutOfMemory(r.Run) }
-
-// RanOutOfMemory reports whether a node of an archived run ran out of memory.
-func RanOutOfMemory(r *record.Run) bool {
-	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.NodeOutOfMemory.Code })
-}
+func (r *ComparedRun) RanOutOfMemory() bool { return warning.NodeOutOfMemory.IsIn(r.Run) }
 
 // OnLoopback reports whether some deployed nodes shared a host. Their packets then cross its loopback interface,
 // whatever their address. The emulated network gives each node a host with Ethernet's MTU.

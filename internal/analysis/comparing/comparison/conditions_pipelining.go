@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // pipelining says how many requests the runs had in flight per session, such as "100
@@ -38,10 +40,7 @@ func (m Measured) pipelining(w *Workload) string {
 		if sorted[len(sorted)-1] < 2 {
 			continue
 		}
-		numbers := make([]string, len(sorted))
-		for i, n := range sorted {
-			numbers[i] = strconv.Itoa(n)
-		}
+		numbers := moreslices.Map(sorted, strconv.Itoa)
 		text := strings.Join(numbers, " or ") + " requests in flight per session"
 		if group != "" {
 			text += " of group " + group

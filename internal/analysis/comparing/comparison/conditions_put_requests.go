@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // PutRequests names the request that each store received for the operation put, as in "Put to etcd
@@ -19,18 +21,11 @@ func (w *Workload) PutRequests() string {
 		}
 		// The releases that recorded no request never replaced a put.
 		request := cmp.Or(row.Guarantees.PutRequest, "the driver's put")
-		if !slices.Contains(byStore[row.Store], request) {
-			byStore[row.Store] = append(byStore[row.Store], request)
-		}
+		byStore[row.Store] = moreslices.InsertSorted(byStore[row.Store], request)
 	}
 	var parts []string
 	for _, store := range slices.Sorted(maps.Keys(byStore)) {
-		slices.Sort(byStore[store])
 		parts = append(parts, strings.Join(byStore[store], " or ")+" to "+w.Names.Name(store))
 	}
-	last := len(parts) - 1
-	if last < 1 {
-		return strings.Join(parts, "")
-	}
-	return strings.Join(parts[:last], ", ") + " and " + parts[last]
+	return finding.List(parts)
 }

@@ -147,10 +147,7 @@ func (r *ComparedRun) ofFault(phase, name string) []record.Fault {
 
 // faultKinds lists the kinds of faults injected in a run.
 func (r *ComparedRun) faultKinds() string {
-	var names []string
-	for _, f := range r.Faults {
-		names = append(names, FaultName(f))
-	}
+	names := moreslices.Map(r.Faults, FaultName)
 	slices.Sort(names)
 	return strings.Join(slices.Compact(names), " ")
 }

@@ -136,11 +136,8 @@ func (f *FaultImpact) RecoveryIsTimeout() bool {
 func failureDetection(runs []*ComparedRun) string {
 	var settings []string
 	for _, r := range runs {
-		if s := r.Guarantees.FailureDetection; s != "" && !slices.Contains(settings, s) {
-			settings = append(settings, s)
-		}
+		settings = moreslices.InsertSorted(settings, r.Guarantees.FailureDetection)
 	}
-	slices.Sort(settings)
 	return strings.Join(settings, " or ")
 }
 

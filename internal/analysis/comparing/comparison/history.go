@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -138,11 +139,7 @@ func MethodChange(before, after []*ComparedRun) string {
 
 func byExperimentAndStore(runs []*ComparedRun) (groups [][]history.KeyedRun) {
 	for _, g := range selection.GroupBy(runs, "experiment", "store") {
-		var own []history.KeyedRun
-		for _, r := range g.Rows {
-			own = append(own, r.InHistory())
-		}
-		groups = append(groups, own)
+		groups = append(groups, moreslices.Map(g.Rows, (*ComparedRun).InHistory))
 	}
 	return groups
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -35,7 +36,7 @@ func LabelOfValue(names storename.Names, key, value string) string {
 
 // Label returns the [Label] of a run's values of some keys.
 func (r *ComparedRun) Label(names storename.Names, keys []string) string {
-	return Label(names, keys, r.values(keys))
+	return Label(names, keys, moreslices.Map(keys, r.Value))
 }
 
 // Names names the stores of all workloads for a reader.

@@ -178,4 +178,4 @@ func (d DeclaredSetup) Conditions() (c Conditions) {
 }
 
 // InProcess reports whether the store is called inside the load generator, without a network.
-func (d DeclaredSetup) InProcess() bool { return (&ComparedRun{Guarantees: &d.Guarantees}).InProcess() }
+func (d DeclaredSetup) InProcess() bool { return dimension.InProcess(&d.Guarantees) }

@@ -120,17 +120,11 @@ type PremisedResult struct {
 
 // unlikeResults returns the results that a reason sets apart from the same result of another store.
 func (w *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
-	byPart := map[Part][]PremisedResult{}
-	var parts []Part
+	var all []PremisedResult
 	add := func(s *Series, m RunMetric, part Part) {
-		p := s.Rows[0].Premise(m, part)
-		if p == (Premise{}) {
-			return
+		if p := s.Rows[0].Premise(m, part); p != (Premise{}) {
+			all = append(all, PremisedResult{p, s.Store, w.Names.Name(s.Store), s.Name, s.Values, part})
 		}
-		if byPart[part] == nil {
-			parts = append(parts, part)
-		}
-		byPart[part] = append(byPart[part], PremisedResult{p, s.Store, w.Names.Name(s.Store), s.Name, s.Values, part})
 	}
 	throughput := MetricOf(workload.FigureThroughput)
 	showsLeases := w.Answers.Has(metric.LostLeases) || slices.Contains(w.Requested, metric.LostLeases)
@@ -144,16 +138,16 @@ func (w *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 			}
 		}
 	}
-	for _, part := range parts {
-		for _, own := range byPart[part] {
+	for _, ofPart := range selection.Partition(all, func(r PremisedResult) Part { return r.part }) {
+		for _, own := range ofPart {
 			isUnlike := func(other PremisedResult) bool { return own.Against(other.Premise) == reason }
-			if !slices.ContainsFunc(byPart[part], isUnlike) {
+			if !slices.ContainsFunc(ofPart, isUnlike) {
 				continue
 			}
 			isOtherSetting := func(other PremisedResult) bool { return other.Store == own.Store && other.Premise != own.Premise }
-			i := slices.IndexFunc(byPart[part], isOtherSetting)
+			i := slices.IndexFunc(ofPart, isOtherSetting)
 			if i >= 0 { // the store's name would also cover that side
-				difference := w.nameDifference(own.values, byPart[part][i].values).after(" with ")
+				difference := w.nameDifference(own.values, ofPart[i].values).after(" with ")
 				own.Store += difference.name
 				own.label += difference.label
 			}

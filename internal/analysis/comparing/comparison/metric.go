@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -226,12 +225,4 @@ func MetricNames() []string {
 		names[i] = m.Name
 	}
 	return names
-}
-
-// Lead states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as
-// fast": the better of the two is the subject, and the factor is at least 1. It also returns the
-// ratio in that direction.
-func (m RunMetric) Lead(r finding.Ratio, side, versus string) (string, finding.Ratio) {
-	text, ahead := finding.StateRatio(m.Definition(), r, side, versus)
-	return text, ahead
 }

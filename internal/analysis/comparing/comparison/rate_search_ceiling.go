@@ -1,7 +1,6 @@
 package comparison
 
 import (
-	"fmt"
 	"math"
 	"slices"
 
@@ -19,24 +18,19 @@ func searchCeiling(p load.Phase) float64 { return min(p.RateTo, math.Ldexp(p.Rat
 // markCeilings notes the rate searches that never missed their latency target. This follows from
 // the rate and the workload, so it also works for archives of every earlier release.
 func (m Measured) markCeilings(runs []*ComparedRun) {
-	const rounding = 1e-5            // the first release archived six digits of the rate
-	loads := map[string]*load.Load{} // many runs share the same parameters
+	const rounding = 1e-5 // the first release archived six digits of the rate
 	for _, r := range runs {
 		for phase, o := range r.Offered {
 			d := m.Definitions[r.WorkloadSHA256]
 			if o.Bound != record.BoundKept || d == nil {
 				continue
 			}
-			id := fmt.Sprint(r.WorkloadSHA256, r.Params)
-			if loads[id] == nil {
-				bound, _, err := d.Bind(r.Params)
-				if err != nil {
-					continue // the definition is for another version of the workload language
-				}
-				loads[id] = bound
+			bound := boundLoad(d, r.Params)
+			if bound == nil {
+				continue // the definition is for another version of the workload language
 			}
-			for _, p := range loads[id].Phases {
-				if p.Name == phase && p.Searches() && o.Rate >= (1-rounding)*loads[id].Offered(p.At(searchCeiling(p)), r.Threads) {
+			for _, p := range bound.Phases {
+				if p.Name == phase && p.Searches() && o.Rate >= (1-rounding)*bound.Offered(p.At(searchCeiling(p)), r.Threads) {
 					r.Ceilings = append(r.Ceilings, phase)
 				}
 			}

@@ -16,11 +16,8 @@ type contradiction struct {
 
 // withoutContradicted returns a run's guarantees, in which those that its warnings
 // contradict are not known.
-func (d Decoder) withoutContradicted(declared *driver.Guarantees, warnings []record.Warning) *driver.Guarantees {
-	has := func(k *warning.Kind) bool {
-		return slices.ContainsFunc(warnings, func(w record.Warning) bool { return w.Code == k.Code })
-	}
-	c := contradiction{declared, has(warning.DurabilityContradicted), has(warning.ReplicationContradicted)}
+func (d Decoder) withoutContradicted(declared *driver.Guarantees, r *record.Run) *driver.Guarantees {
+	c := contradiction{declared, warning.DurabilityContradicted.IsIn(r), warning.ReplicationContradicted.IsIn(r)}
 	if !c.durability && !c.heldBy {
 		return declared
 	}

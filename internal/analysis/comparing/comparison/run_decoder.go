@@ -46,7 +46,7 @@ func (d Decoder) Run(r *record.Run, verified record.Result) (*ComparedRun, error
 	if run.Guarantees, err = decode(d.guarantees, r.Guarantees); err != nil {
 		return nil, fmt.Errorf("%w: the guarantees of run %d: %w", ErrDocument, r.ID, err)
 	}
-	run.Guarantees = d.withoutContradicted(run.Guarantees, r.WarningDetails)
+	run.Guarantees = d.withoutContradicted(run.Guarantees, r)
 	both := declaration{run.Setup, run.Guarantees}
 	said, known := d.declared[both]
 	if !known {

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -150,18 +151,13 @@ func profiled(kinds []driver.ProfileKind) string {
 	if len(kinds) == 0 {
 		return selection.NotProfiled
 	}
-	var text strings.Builder
-	text.WriteString(string(kinds[0]))
-	for _, kind := range kinds[1:] {
-		text.WriteString("+" + string(kind))
-	}
-	return text.String()
+	names := moreslices.Map(kinds, func(kind driver.ProfileKind) string { return string(kind) })
+	return strings.Join(names, "+")
 }
 
 // placement says how the run's clients were assigned to its nodes.
 func (r *ComparedRun) placement() string {
-	unknown := func(w record.Warning) bool { return w.Code == warning.LeaderUnknown.Code }
-	if r.Setup.ByRole && !slices.ContainsFunc(r.WarningDetails, unknown) {
+	if r.Setup.ByRole && !warning.LeaderUnknown.IsIn(r.Run) {
 		return "leader first"
 	}
 	return "node-1 first"

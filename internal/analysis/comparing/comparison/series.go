@@ -35,9 +35,8 @@ type PhaseResult struct {
 	Offered    stats.Estimate // arrivals per second in an open loop
 	Rate       stats.Estimate // the rate search's result; 0 if no rate met the latency target
 	Searches   int
-	Found      int     // the number of searches that found a rate
-	AtCeiling  int     // the number of searches that never missed the target
-	Slack      float64 // how far a client group's Throughput can be below Offered by chance
+	Found      int // the number of searches that found a rate
+	AtCeiling  int // the number of searches that never missed the target
 }
 
 // Operation is the result of one operation in a series, averaged over its runs.
@@ -83,19 +82,11 @@ func (l *Latency) of(f workload.MetricName) (stats.Estimate, bool) {
 
 // Operation returns an operation of the series, or nil.
 func (s *Series) Operation(of Part) *Operation {
-	if len(s.index.operations) == len(s.Operations) {
-		i, known := s.index.operations[of.Key()]
-		if !known {
-			return nil
-		}
-		if o := &s.Operations[i]; o.Phase == of.Phase && o.Group == of.Group && o.Op == of.Op {
-			return o
-		}
+	i, known := s.index.operations[of.Key()]
+	if !known {
+		return nil
 	}
-	if i := slices.IndexFunc(s.Operations, func(o Operation) bool { return o.Phase == of.Phase && o.Group == of.Group && o.Op == of.Op }); i >= 0 {
-		return &s.Operations[i]
-	}
-	return nil
+	return &s.Operations[i]
 }
 
 func operation(of Part, rows []*Row, latency bool) Operation {
@@ -185,13 +176,11 @@ func totalThroughput(rows []*Row) stats.Estimate {
 }
 
 // seriesIndex finds the parts of a series without a linear search, because imported
-// benchmarks can have thousands of parts. The fields of [Series] are exported, so the
-// methods of Series fall back to a search if a caller has built or changed the series.
+// benchmarks can have thousands of parts.
 type seriesIndex struct {
 	operations map[Part]int // by Part.Key
 	phases     map[string]int
 	rows       map[string][]*Row // by phase
-	rowCount   int
 }
 
 // Narrowed returns a copy of a series whose results are computed from only some of its rows.
@@ -211,7 +200,7 @@ func (w *Workload) Narrowed(s *Series, rows []*Row) *Series {
 func (s *Series) summarize(phases []string, latency bool) {
 	s.Operations = nil
 	s.Phases, s.Groups = nil, nil
-	s.index = seriesIndex{map[Part]int{}, map[string]int{}, rowsByPhase(s.Rows), len(s.Rows)}
+	s.index = seriesIndex{map[Part]int{}, map[string]int{}, rowsByPhase(s.Rows)}
 	for i, of := range selection.GroupBy(s.Rows, "phase", selection.ClientGroup, "op") {
 		s.index.operations[of.Rows[0].Part()] = i
 		s.Operations = append(s.Operations, operation(of.Rows[0].Part(), of.Rows, latency))
@@ -224,12 +213,7 @@ func (s *Series) summarize(phases []string, latency bool) {
 }
 
 // InPhase returns the rows of one phase.
-func (s *Series) InPhase(phase string) []*Row {
-	if s.index.rowCount != len(s.Rows) {
-		return rowsByPhase(s.Rows)[phase]
-	}
-	return s.index.rows[phase]
-}
+func (s *Series) InPhase(phase string) []*Row { return s.index.rows[phase] }
 
 func rowsByPhase(rows []*Row) map[string][]*Row {
 	of := map[string][]*Row{}

@@ -1,16 +1,12 @@
 package comparison
 
-import (
-	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/stats"
-)
+import "github.com/benchctl/benchctl/internal/model/stats"
 
 // Cost is the servers' resource usage in one phase of a series, averaged over its runs.
 type Cost struct {
 	CPU     stats.Estimate // CPU time per operation, in nanoseconds
 	Memory  stats.Estimate // sum of the servers' peak memory, in bytes
 	Written stats.Estimate // bytes written to storage per operation
-	NodeCPU stats.Estimate // CPU time per operation of the busiest node, in nanoseconds
 }
 
 // Known reports whether any resource usage of all servers together was measured.
@@ -23,5 +19,5 @@ func (s *Series) Cost(phase string) Cost {
 		m, _ := FindMetric(name)
 		return m.Estimate(rows)
 	}
-	return Cost{CPU: estimate("cpu"), Memory: estimate("memory"), Written: estimate("written"), NodeCPU: estimate(metric.NodeCPU)}
+	return Cost{CPU: estimate("cpu"), Memory: estimate("memory"), Written: estimate("written")}
 }

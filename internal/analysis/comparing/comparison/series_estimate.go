@@ -5,16 +5,14 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Estimate summarises a metric over rows, with one row per run. Runs that share a reused cluster
 // count as one repeat. The value is the geometric mean if the runs were paired, or repeated until a
 // headline was decided, and otherwise the median.
 func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
-	values := make([]float64, len(rows))
-	for i, r := range rows {
-		values[i] = figure(r)
-	}
+	values := moreslices.Map(rows, figure)
 	var runs []*ComparedRun
 	if slices.ContainsFunc(rows, onReusedCluster) {
 		for _, r := range rows {

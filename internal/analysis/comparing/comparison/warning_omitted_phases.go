@@ -26,9 +26,4 @@ func (r *ComparedRun) Executed(clients []target.Clients) []target.Clients {
 }
 
 // Unfilled returns the message of the warning that a fill did not create all keys, or "".
-func (r *ComparedRun) Unfilled() string {
-	if i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.FillIncomplete.Code }); i >= 0 {
-		return r.WarningDetails[i].Message
-	}
-	return ""
-}
+func (r *ComparedRun) Unfilled() string { return r.Warned(warning.FillIncomplete.Code).Message }

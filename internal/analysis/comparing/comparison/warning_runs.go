@@ -43,7 +43,7 @@ func groupWarnings(runs []*ComparedRun, of []*Workload, keep func(record.Warning
 			if len(run.Warnings) == 0 {
 				continue
 			}
-			series := selection.Name(keys, run.values(keys))
+			series := selection.Name(keys, moreslices.Map(keys, run.Value))
 			label := run.Label(names, keys)
 			if run.Grouped() { // its threads only follow from the parameters
 				label = run.Label(names, otherKeys)
@@ -203,14 +203,6 @@ func (g *warningGroup) caveat(all int) Caveat {
 		c.Text = fmt.Sprintf("%s: %s (%s)", format.JoinFew(g.places, "; "), c.Message, count)
 	}
 	return c
-}
-
-func (r *ComparedRun) values(keys []string) []string {
-	values := make([]string, len(keys))
-	for i, key := range keys {
-		values[i] = r.Value(key)
-	}
-	return values
 }
 
 // asListed returns a warning of the run with the severity that all views show.

@@ -1,7 +1,6 @@
 package comparison
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -51,7 +50,6 @@ func (m Measured) warnShortPhases(w *Workload) []Caveat {
 // row's phase in a complete run, or 0. A row's own duration ends with the last operation,
 // which in an open loop can be well before the end of the phase.
 func (m Measured) plannedDurations() func(*Row) time.Duration {
-	byParams := map[string]map[string]time.Duration{} // many runs share the same parameters
 	byConfiguration := map[*ComparedRun]map[string]time.Duration{}
 	return func(r *Row) time.Duration {
 		if r.State != record.Complete {
@@ -59,16 +57,14 @@ func (m Measured) plannedDurations() func(*Row) time.Duration {
 		}
 		durations, known := byConfiguration[r.Configured()]
 		if !known {
-			id := fmt.Sprint(r.WorkloadSHA256, r.Params)
-			if d := m.Definitions[r.WorkloadSHA256]; d != nil && byParams[id] == nil {
-				byParams[id] = map[string]time.Duration{}
-				if bound, _, err := d.Bind(r.Params); err == nil { // binding fails if the definition is for another version of the workload language
+			durations = map[string]time.Duration{}
+			if d := m.Definitions[r.WorkloadSHA256]; d != nil {
+				if bound := boundLoad(d, r.Params); bound != nil { // binding fails if the definition is for another version of the workload language
 					for _, p := range bound.Phases {
-						byParams[id][p.Name] = p.For
+						durations[p.Name] = p.For
 					}
 				}
 			}
-			durations = byParams[id]
 			byConfiguration[r.Configured()] = durations
 		}
 		return durations[r.Phase]

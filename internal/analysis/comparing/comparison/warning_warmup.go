@@ -76,7 +76,7 @@ func StillImproves(rows []*Row) bool {
 func laterRise(runs []*ComparedRun) string {
 	n := 0
 	for _, r := range runs {
-		if slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.ThroughputRising.Code }) {
+		if warning.ThroughputRising.IsIn(r.Run) {
 			n++
 		}
 	}

@@ -156,10 +156,7 @@ func phaseOf(name string, of []*Row) PhaseResult {
 // Phase returns the named phase of the series. Its estimates are empty if there is no such
 // phase.
 func (s *Series) Phase(name string) PhaseResult {
-	if i, known := s.index.phases[name]; known && i < len(s.Phases) && s.Phases[i].Name == name {
-		return s.Phases[i]
-	}
-	if i := slices.IndexFunc(s.Phases, func(p PhaseResult) bool { return p.Name == name }); i >= 0 {
+	if i, known := s.index.phases[name]; known {
 		return s.Phases[i]
 	}
 	return PhaseResult{Name: name}

@@ -37,7 +37,6 @@ type Differences struct {
 
 	Absent    []*Differences // see noteAbsent
 	EverySide []*Side        // of all workloads, compared or not; see noteAbsent
-	GapCells  []gapCell      // one for each of Gaps
 
 	// BySetup is set if the stores, or the sizes of the only store, are compared setup by setup.
 	BySetup *SetupGrid
@@ -144,7 +143,7 @@ type Sampled struct {
 func (d *Differences) SeriesOf(row *Cells, side int) []string {
 	var names []string
 	seen := map[string]bool{}
-	for _, r := range (Compared{Row: row}).RowsOf(side) {
+	for _, r := range row.Samples[side].Rows {
 		if !seen[r.Series] {
 			seen[r.Series] = true
 			names = append(names, r.Series)
@@ -206,7 +205,7 @@ type Cell struct {
 
 	Merged     bool              // the runs of a reused cluster count as one value
 	sequential *sequentialResult // set if the difference is that of an interim analysis
-	extended   *EarlierLooks     // nil unless the experiment was extended
+	looks      EarlierLooks      // nil unless the experiment was extended
 	Adaptive   int               // the most repeats, if the sides come from an adaptive gate
 
 	untilHeadline bool         // the adaptive experiment is not a gate
@@ -354,9 +353,7 @@ func (c *Cell) between(unit metric.Unit, baseline, side Sampled) {
 	c.UnknownGuarantees = baseline.Under.Unknown || side.Under.Unknown
 	c.ReservedBy = baseline.Reserved.Against(side.Reserved)
 	c.SetBy = baseline.Premise.Against(side.Premise)
-	if looks := looksAt(baseline.Rows, side.Rows, stats.Sizes{A: len(values[0]), B: len(values[1])}); len(looks) > 0 {
-		c.extended = new(looks)
-	}
+	c.looks = looksAt(baseline.Rows, side.Rows, stats.Sizes{A: len(values[0]), B: len(values[1])})
 	c.Adaptive = maxRepeatsOf(baseline.Rows, side.Rows)
 	c.untilHeadline = comparison.RepeatsUntilHeadline(side.Rows)
 	if c.comparesLargest() { // the tests below estimate averages
@@ -410,12 +407,7 @@ func (c Compared) RunsOf(side int) []*comparison.ComparedRun {
 }
 
 // RowsOf returns the results of a side's runs in the cell's row.
-func (c Compared) RowsOf(side int) []*comparison.Row {
-	if side >= len(c.Row.Samples) { // the caller built the row
-		return nil
-	}
-	return c.Row.Samples[side].Rows
-}
+func (c Compared) RowsOf(side int) []*comparison.Row { return c.Row.Samples[side].Rows }
 
 // Part returns the phase, client group and operation of the row.
 func (c *Cells) Part() comparison.Part {

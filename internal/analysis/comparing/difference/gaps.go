@@ -26,13 +26,9 @@ type Gap struct {
 	Side   string
 	Reason string
 	Name   string // names the series and its operation or phase
-}
 
-// gapCell locates a [Gap].
-type gapCell struct {
-	Metric string
-	Row    *Cells
-	Side   int
+	Row       *Cells
+	SideIndex int // in Differences.Sides
 }
 
 // noteGaps records the sides of a row that could not be compared with the baseline.
@@ -65,8 +61,7 @@ func (d *Differences) noteGaps(m comparison.RunMetric, row *Cells) {
 		default:
 			reason = cmp.Or(comparison.WhyUntested(m.Name, row.Samples[0].Rows), WhyUnstated(m, row.Samples[0].Rows), whyMissingOn(m, d.ShortLabel(0)))
 		}
-		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.RowLabel(row)})
-		d.GapCells = append(d.GapCells, gapCell{m.Name, row, side})
+		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.RowLabel(row), row, side})
 	}
 }
 

@@ -60,11 +60,9 @@ func surveyForGate(w *comparison.Workload, by []string, side func(run int64) int
 	return runchoice.ForGate(found.Settings, found.Experiments, by)
 }
 
-// sideResult holds the runs of one side that a gate judges together.
+// sideResult describes the runs of one side that a gate judges together.
 type sideResult struct {
 	side   int
-	series int32 // by the keys of the rows
-	runs   []*comparison.ComparedRun
 	newest *comparison.ComparedRun
 	parts  []comparison.Part
 }
@@ -134,11 +132,10 @@ func newResultPairs(d *Differences) *resultPairs {
 			if !seen {
 				i = len(p.results)
 				known[id] = i
-				p.results = append(p.results, sideResult{side: side, series: at.Series, newest: r})
+				p.results = append(p.results, sideResult{side: side, newest: r})
 				p.cases[p.caseOf(r, p.Keys)] = append(p.cases[p.caseOf(r, p.Keys)], int32(i))
 			}
 			result := &p.results[i]
-			result.runs = append(result.runs, r)
 			if r.StartedAt.After(result.newest.StartedAt) {
 				result.newest = r
 			}

@@ -25,7 +25,7 @@ func (c Compared) StateOutcome() string {
 	return string(c.Outcome)
 }
 
-// Lead is like [Cell.Change], in the form of [comparison.RunMetric.Lead]. A difference of fractions stays in
+// Lead is like [Cell.Change], in the form of [finding.StateRatio]. A difference of fractions stays in
 // percentage points.
 func (c Compared) Lead() (effect, interval string) {
 	if c.NoLead != "" {
@@ -56,7 +56,7 @@ func (d Decided) Lead(part Look) (effect, interval string) {
 }
 
 func (c Cell) lead(m comparison.RunMetric, side, baseline string) (effect, interval string) {
-	effect, r := m.Lead(RatioOf(&c, m), side, baseline)
+	effect, r := finding.StateRatio(m.Definition(), RatioOf(&c, m), side, baseline)
 	switch {
 	case !r.Known() || !c.Difference.Known():
 		return effect, ""

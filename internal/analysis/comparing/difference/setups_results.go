@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file finds the rows that decide between the stores of a setup. An estimate uses only the runs of its own
@@ -115,10 +116,7 @@ func (g *SetupGrid) separateResults(series []*comparison.Series, rowOf rowSource
 		case len(g.Units) == 1:
 			part.Name = allOperations
 		}
-		var rows [][]*comparison.Row
-		for _, s := range series {
-			rows = append(rows, unit.RowsIn(s))
-		}
+		rows := moreslices.Map(series, unit.RowsIn)
 		r := g.newResult(rowOf(part, rows), part.Name, slices.Clone(unit))
 		if SplitsWritesAndReads(g.of.Workload, g.Units) {
 			r.Label = []string{finding.Writes, finding.Reads}[i]

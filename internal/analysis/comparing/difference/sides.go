@@ -101,11 +101,7 @@ func By(c *comparison.Comparison, keys []string, base string) ([]*Differences, e
 		return nil, fmt.Errorf("%w: %s", ErrSides, c.WhyEmpty())
 	}
 	kills := format.If(c.MemoryKills() != "", "; "+c.MemoryKills())
-	var names []string
-	for name := range known {
-		names = append(names, name)
-	}
-	slices.Sort(names)
+	names := slices.Sorted(maps.Keys(known))
 	by := strings.Join(keys, ",")
 	if base != "" && !known[base] && !known[masked] {
 		unknown := secret.UnknownGroupName(keys, base)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -100,13 +101,7 @@ func listedValues(u comparison.UserOrder, runs []*comparison.ComparedRun, key st
 	for _, e := range u.Selections {
 		for _, term := range e.Listed(key) {
 			match, keys := term.Matcher(), term.Keys()
-			selects := func(r *comparison.ComparedRun) bool {
-				values := make([]string, len(keys))
-				for i, name := range keys {
-					values[i] = r.Value(name)
-				}
-				return match(values)
-			}
+			selects := func(r *comparison.ComparedRun) bool { return match(moreslices.Map(keys, r.Value)) }
 			if slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return !selects(r) }) {
 				tests = append(tests, selects)
 			}

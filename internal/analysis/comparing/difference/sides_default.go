@@ -109,11 +109,7 @@ func Compare(w *comparison.Workload, keys []string, margin float64) *Differences
 		return nil
 	}
 	moveBaselineToFront(sides, keys, w.Basis(keys...))
-	return judgeByDefault(w, sides, keys, margin)
-}
-
-func judgeByDefault(w *comparison.Workload, sides []*Side, by []string, margin float64) *Differences {
-	d := compareSides(w, sides, by)
+	d := compareSides(w, sides, keys)
 	d.Default = true
 	// Resource usage was not asked for, and may not have been read.
 	d.Caveats = slices.DeleteFunc(d.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })

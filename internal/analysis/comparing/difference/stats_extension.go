@@ -65,17 +65,9 @@ func (looks EarlierLooks) Level(d *stats.Difference, level float64) float64 {
 	return stats.LevelAfter(looks, d.Paired, level)
 }
 
-// looks returns the earlier looks at the cell.
-func (c *Cell) looks() EarlierLooks {
-	if c.extended == nil {
-		return nil
-	}
-	return *c.extended
-}
-
 // FollowsVerdict reports whether the cell could have had a verdict before its experiment was extended.
 func (c *Cell) FollowsVerdict() bool {
-	return c.looks().Level(c.Difference, comparison.Significance) < comparison.Significance
+	return c.looks.Level(c.Difference, comparison.Significance) < comparison.Significance
 }
 
 // EarlierRegression describes the look at which a result regressed, or returns "". Otherwise a
@@ -89,7 +81,7 @@ func (t ThresholdTest) EarlierRegression(c Compared, level float64) string {
 		cell := *c.Cell
 		cell.Difference = &stats.Difference{Paired: c.Difference.Paired}
 		cell.values = &values
-		cell.extended = new(c.looks()[:i])
+		cell.looks = c.looks[:i]
 		cell.Confidence = 0 // makes conclude compute the interval again
 		then := c
 		then.Cell = &cell
@@ -106,7 +98,7 @@ func (d *Differences) extendedAfterVerdict() []comparison.Caveat {
 	var repeats []int
 	for _, c := range d.Compared() {
 		if c.FollowsVerdict() && !c.endsEarly() {
-			last := c.looks()[len(c.looks())-1]
+			last := c.looks[len(c.looks)-1]
 			repeats = append(repeats, min(last.A, last.B))
 		}
 	}

@@ -39,15 +39,14 @@ func unreachedRepeats(rows []*comparison.Row) (planned int) {
 
 // PastLooks returns the earlier looks at the cell, without the reserved ones.
 func (c *Cell) PastLooks() EarlierLooks {
-	looks := c.looks()
-	if i := slices.IndexFunc(looks, func(look stats.Sizes) bool { return look.A > len(c.values[0]) }); i >= 0 {
-		return looks[:i]
+	if i := slices.IndexFunc(c.looks, func(look stats.Sizes) bool { return look.A > len(c.values[0]) }); i >= 0 {
+		return c.looks[:i]
 	}
-	return looks
+	return c.looks
 }
 
 // endsEarly reports whether the cell comes from an extension that has not reached its planned end.
-func (c *Cell) endsEarly() bool { return len(c.PastLooks()) < len(c.looks()) }
+func (c *Cell) endsEarly() bool { return len(c.PastLooks()) < len(c.looks) }
 
 // warnEarlyEnd notes that the intervals of some results allow for an extension that ends early.
 func (d *Differences) warnEarlyEnd() []comparison.Caveat {

@@ -6,7 +6,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // ClustersOf returns the IDs of the runs' clusters. It includes 0 if a run had a cluster to itself.
@@ -49,15 +48,5 @@ func onDifferentClusters(a, b []*comparison.ComparedRun) bool {
 
 // tooFewClusters warns of the sides that get no verdict because clusters were reused.
 func (d *Differences) tooFewClusters() []comparison.Caveat {
-	var names []string
-	for _, c := range d.Compared() {
-		if c.Merged && !c.Difference.Enough && !slices.Contains(names, d.Label(c.Side)) {
-			names = append(names, d.Label(c.Side))
-		}
-	}
-	if len(names) == 0 {
-		return nil
-	}
-	w := warning.FewClusters.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", ")))
-	return comparison.NewCaveat(w, comparison.Everything)
+	return d.warnOfSides(warning.FewClusters, func(c Compared) bool { return c.Merged && !c.Difference.Enough })
 }

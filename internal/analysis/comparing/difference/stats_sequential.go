@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -158,20 +157,10 @@ func (d *Differences) plannedMargin() (margin float64) {
 // are not those that it tested.
 func (d *Differences) uncorrectedStopping() []comparison.Caveat {
 	planned := func(r *comparison.Row) bool { return r.Planned != nil }
-	var names []string
-	for _, c := range d.Compared() {
-		if !c.Primary || c.sequential != nil || !c.Difference.Enough || slices.Contains(names, d.Label(c.Side)) {
-			continue
-		}
-		if slices.ContainsFunc(c.Row.Samples[0].Rows, planned) || slices.ContainsFunc(c.Row.Samples[c.Side].Rows, planned) {
-			names = append(names, d.Label(c.Side))
-		}
-	}
-	if len(names) == 0 {
-		return nil
-	}
-	w := warning.UncorrectedStopping.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", ")))
-	return comparison.NewCaveat(w, comparison.Everything)
+	return d.warnOfSides(warning.UncorrectedStopping, func(c Compared) bool {
+		hasPlannedRuns := slices.ContainsFunc(c.RowsOf(0), planned) || slices.ContainsFunc(c.RowsOf(c.Side), planned)
+		return c.Primary && c.sequential == nil && c.Difference.Enough && hasPlannedRuns
+	})
 }
 
 // Stopping returns the sequential test from which all primary results come, or nil.

@@ -197,14 +197,12 @@ func judgeFamily(cells []Compared, rate float64) {
 // conclude computes the interval at a significance level, and the verdict that follows.
 func (c Compared) conclude(level float64) {
 	d := c.Difference
-	level = c.looks().Level(d, level)
+	level = c.looks.Level(d, level)
 	if c.Adaptive > 0 {
 		level = c.levelPerLook(level)
 	}
 	switch {
 	case c.sequential != nil: // only the interval of the interim analysis is valid
-	case c.values == nil: // a cell that the caller built keeps its interval
-		*d, c.Confidence = d.At(level), cmp.Or(c.Confidence, stats.Confidence)
 	case c.Confidence != 1-level:
 		c.compare(c.Table.Unit, level)
 		c.Confidence = 1 - level
@@ -217,7 +215,7 @@ func (c Compared) conclude(level float64) {
 // The interval grows to contain it, so it never makes a verdict. A gate keeps the medians, which one disturbed run cannot move.
 func (c Compared) followGeometricMeans() {
 	d := c.Difference
-	if c.values == nil || d.Paired || c.hasThreshold {
+	if d.Paired || c.hasThreshold {
 		return
 	}
 	before, after := c.Row.Cells[c.Versus].Estimate, c.Row.Cells[c.Side].Estimate

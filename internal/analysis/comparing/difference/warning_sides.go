@@ -54,6 +54,21 @@ func (d *Differences) oneSided() []comparison.Caveat {
 	return comparison.NewCaveat(warning.OneSided.New(warning.String("series", format.JoinFew(alone, "; "))))
 }
 
+// warnOfSides names the baseline and the sides that have an affected cell, if there are any.
+func (d *Differences) warnOfSides(kind *warning.Kind, isAffected func(Compared) bool) []comparison.Caveat {
+	var names []string
+	for _, c := range d.Compared() {
+		if isAffected(c) && !slices.Contains(names, d.Label(c.Side)) {
+			names = append(names, d.Label(c.Side))
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	w := kind.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", ")))
+	return comparison.NewCaveat(w, comparison.Everything)
+}
+
 // warnPartlyMissing warns of metrics that are missing from some of a side's runs, and removes rows in
 // which no side has a value.
 func (d *Differences) warnPartlyMissing() []comparison.Caveat {

@@ -113,9 +113,6 @@ func decidedBy(tests []difference.ThresholdTest) map[runPart]bool {
 	decided := map[runPart]bool{}
 	add := func(row *difference.Cells, sides ...int) {
 		for _, side := range sides {
-			if side >= len(row.Samples) { // the caller built the row
-				continue
-			}
 			for _, r := range row.Samples[side].Rows {
 				decided[runPart{r.ID, row.Part()}] = true
 			}
@@ -127,9 +124,9 @@ func decidedBy(tests []difference.ThresholdTest) map[runPart]bool {
 		}
 		for _, compared := range t.Of {
 			for _, d := range append([]*difference.Differences{compared}, compared.Absent...) {
-				for _, gap := range d.GapCells {
+				for _, gap := range d.Gaps {
 					if gap.Metric == t.Threshold.Metric && t.Covers(d) && t.Threshold.Covers(gap.Row.Part()) {
-						add(gap.Row, 0, gap.Side)
+						add(gap.Row, 0, gap.SideIndex)
 					}
 				}
 			}

@@ -53,13 +53,9 @@ func everyRun(runs []*comparison.ComparedRun, matches func(*comparison.ComparedR
 	return len(runs) > 0 && !slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return !matches(r) })
 }
 
-// expectedGap accounts for d.Gaps[i] if a healthy job has that gap too.
-func expectedGap(t difference.ThresholdTest, d *difference.Differences, i int) (_ judge.Selected, expected bool) {
-	if i >= len(d.GapCells) { // the caller built the gap
-		return judge.Selected{}, false
-	}
-	gap := d.GapCells[i]
-	c := difference.Compared{Of: d, Row: gap.Row, Side: gap.Side}
+// expectedGap accounts for a gap if a healthy job has it too.
+func expectedGap(t difference.ThresholdTest, d *difference.Differences, gap difference.Gap) (_ judge.Selected, expected bool) {
+	c := difference.Compared{Of: d, Row: gap.Row, Side: gap.SideIndex}
 	m, _ := comparison.FindMetric(gap.Metric)
 	switch {
 	case plannedOnce(c):

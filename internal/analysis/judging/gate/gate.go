@@ -219,11 +219,11 @@ func gaps(t difference.ThresholdTest) (gaps []string, expected []judge.Selected)
 			if !t.Covers(d) {
 				continue
 			}
-			for i, gap := range d.Gaps {
-				if gap.Metric != t.Threshold.Metric || !t.Threshold.Covers(comparison.Part{Phase: gap.Phase, Group: gap.Group, Op: gap.Op}) {
+			for _, gap := range d.Gaps {
+				if gap.Metric != t.Threshold.Metric || !t.Threshold.Covers(gap.Row.Part()) {
 					continue
 				}
-				if s, is := expectedGap(t, d, i); is {
+				if s, is := expectedGap(t, d, gap); is {
 					expected = append(expected, s)
 				} else {
 					gaps = append(gaps, t.Prefix(d)+gap.Name+": "+gap.Reason)

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -122,13 +123,9 @@ func (s *Sizing) worstOf(results []*Candidate) *Candidate {
 }
 
 // validResults omits the invalid results, unless all are invalid.
-func validResults(results []*Candidate) (valid []*Candidate) {
-	for _, c := range results {
-		if c.Valid() {
-			valid = append(valid, c)
-		}
-	}
-	if valid == nil {
+func validResults(results []*Candidate) []*Candidate {
+	valid := moreslices.Filter(results, (*Candidate).Valid)
+	if len(valid) == 0 {
 		return results
 	}
 	return valid

@@ -123,7 +123,6 @@ func clientImpact(r *targetcheck.CheckedRun, f record.Fault, o targetcheck.Outag
 		Timeout: r.Setup.Timeout,
 		Failed:  clients.Failed,
 		Writes:  servedShares(clients.First, clients.Writes, limit),
-		Reads:   servedShares(clients.First, clients.Reads, limit),
 		InTime:  limit,
 	}
 	if clients.HasReads {

@@ -44,8 +44,6 @@ type Sizing struct {
 	Conditions []string
 	// Guarantees is the one of Conditions that says whether the candidates are like for like.
 	Guarantees string
-	// Emulated names the emulated disk and network of all candidates, if any.
-	Emulated string
 	// Machines describes the hosts of the nodes and of the load. It is empty for a local experiment.
 	Machines string
 	// Command repeats the experiment on remote hosts, if this machine was the limit or the load was

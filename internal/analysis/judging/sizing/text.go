@@ -120,10 +120,8 @@ func (s *Sizing) Describe() {
 	if len(runs) > 0 {
 		s.compareGuarantees(runs)
 		s.Conditions = []string{describeSizedLoad(runs, nil), s.Guarantees}
-		s.briefLoad = describeSizedLoad(runs, defaultParams(s.definitions[runs[0].WorkloadSHA256]))
+		s.briefLoad = describeSizedLoad(runs, DefaultParams(s.definitions[runs[0].WorkloadSHA256]))
 		s.Machines = comparison.DescribeRemoteMachines(runs)
-		varying := moreslices.Filter(targetcheck.LatencyKeys, func(key string) bool { return selection.Varies(runs, key) })
-		s.Emulated = targetcheck.SharedEmulation(runs[0], varying)
 	}
 	if s.RaisedWrites+s.RaisedReads > 0 {
 		s.Conditions = slices.Insert(s.Conditions, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
@@ -250,8 +248,8 @@ func describeSizingStep(s CapacityStep) string {
 // BriefLoad states the workload as Conditions does, but omits the parameters that have their defaults.
 func (s *Sizing) BriefLoad() string { return strings.TrimSuffix(s.briefLoad, ".") }
 
-// defaultParams returns the defaults of a workload's parameters, or nil if they are unknown.
-func defaultParams(d *workload.Definition) map[string]string {
+// DefaultParams returns the defaults of a workload's parameters, or nil if they are unknown.
+func DefaultParams(d *workload.Definition) map[string]string {
 	if d == nil {
 		return nil
 	}
@@ -296,9 +294,6 @@ func describeSizedLoad(runs []*comparison.ComparedRun, defaults map[string]strin
 
 // describeSizedGuarantees says whether the candidates are like for like.
 func describeSizedGuarantees(runs []*comparison.ComparedRun) (sentence string, unlike bool) {
-	declared := func(r *comparison.ComparedRun) comparison.DeclaredSetup {
-		return comparison.DeclaredSetup{Setup: *r.Setup, Guarantees: *r.Guarantees}
-	}
 	compared := moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return r.Promise != "" })
 	if len(compared) == 0 {
 		compared = runs
@@ -316,7 +311,8 @@ func describeSizedGuarantees(runs []*comparison.ComparedRun) (sentence string, u
 	if reason != "" {
 		return "This is not like for like, because of " + reason + ": " + strings.Join(comparison.DescribeGuarantees(compared), "; ") + ".", true
 	}
-	return finding.StateGuarantees([]string{cmp.Or(compared[0].Promise, declared(compared[0]).Conditions().Promises[0])}), false
+	declared := comparison.DeclaredSetup{Setup: *compared[0].Setup, Guarantees: *compared[0].Guarantees}
+	return finding.StateGuarantees([]string{cmp.Or(compared[0].Promise, declared.Conditions().Promises[0])}), false
 }
 
 // FormatHeadroom returns the bounds of the headroom, as in "2–4×" or "≥ 4×".

@@ -60,10 +60,8 @@ func (r *CheckedRun) hostUsage(of testbed.Process, all []testbed.Process, phase 
 }
 
 func (r *CheckedRun) busyOn(host, phase string) float64 {
-	for _, v := range r.Account.PhaseValues {
-		if v.Phase == phase && v.Name == metric.CPUBusyOn(host) {
-			return v.Value
-		}
+	if busy, known := r.PhaseValue(phase, metric.CPUBusyOn(host)); known {
+		return busy
 	}
 	return math.NaN()
 }

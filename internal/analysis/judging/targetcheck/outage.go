@@ -101,9 +101,9 @@ type ClientImpact struct {
 	Members     int
 	MembersLost *int
 
-	// Writes and Reads are the timelines of the requests that were served within InTime.
-	Writes, Reads []ServedShare
-	InTime        time.Duration
+	// Writes is the timeline of the writes that were served within InTime.
+	Writes []ServedShare
+	InTime time.Duration
 }
 
 // ServedShare is the fraction of the requests due in a short interval that were served in time.

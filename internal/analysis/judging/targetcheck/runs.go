@@ -27,7 +27,7 @@ func LatestAttempts(runs []record.Run) []record.Run {
 		}
 	}
 	return slices.DeleteFunc(runs, func(run record.Run) bool {
-		return run.Position >= 0 && last[run.Position].ID != run.ID && !comparison.RanOutOfMemory(&run)
+		return run.Position >= 0 && last[run.Position].ID != run.ID && !warning.NodeOutOfMemory.IsIn(&run)
 	})
 }
 

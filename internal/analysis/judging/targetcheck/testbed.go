@@ -55,10 +55,8 @@ func (r *CheckedRun) dependsOnSpeed(t target.Target, v Value) bool {
 
 // cpuBusy returns the fraction of the nodes' cores that the run used in a phase, or NaN.
 func (r *CheckedRun) cpuBusy(phase string) float64 {
-	for _, v := range r.Account.PhaseValues {
-		if v.Phase == phase && v.Name == metric.CPUBusy {
-			return v.Value
-		}
+	if busy, known := r.PhaseValue(phase, metric.CPUBusy); known {
+		return busy
 	}
 	// Runs of earlier releases, and runs with several load generators, have only the warning.
 	return cmp.Or(r.Warned(warning.MachineSaturated.Code).Numbers["fraction"], math.NaN())

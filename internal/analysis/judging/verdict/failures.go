@@ -1,11 +1,10 @@
 package verdict
 
 import (
-	"slices"
-
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // OperationFailures counts the failures of one operation in one series, on one side.
@@ -44,22 +43,15 @@ func Failures(w *comparison.Workload, d *difference.Differences) (all []Operatio
 			if o.Errors == 0 {
 				continue
 			}
-			var sides []OperationFailures
-			for _, r := range o.Rows {
-				side := sideOf(r.ComparedRun)
-				i := slices.IndexFunc(sides, func(f OperationFailures) bool { return f.Side == side })
-				if i < 0 {
-					i = len(sides)
-					sides = append(sides, OperationFailures{Series: s, Side: side, Op: r.Part().Label()})
-				}
-				f := &sides[i]
-				f.Failed += r.Errors
-				f.Total += r.Ops + r.Errors
-				f.Expected = f.Expected || r.HasFaultsIn(r.Phase)
-			}
-			for _, f := range sides {
-				f.Shared = len(sides) > 1
+			sides := selection.Partition(o.Rows, func(r *comparison.Row) string { return sideOf(r.ComparedRun) })
+			for _, rows := range sides {
+				f := OperationFailures{Series: s, Side: sideOf(rows[0].ComparedRun), Shared: len(sides) > 1, Op: rows[0].Part().Label()}
 				f.IsResult = o.NotTakenOverWithin() > 0
+				for _, r := range rows {
+					f.Failed += r.Errors
+					f.Total += r.Ops + r.Errors
+					f.Expected = f.Expected || r.HasFaultsIn(r.Phase)
+				}
 				if f.Failed > 0 {
 					all = append(all, f)
 				}

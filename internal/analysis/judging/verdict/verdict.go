@@ -13,7 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Doubts returns the reasons for which the verdict of a sizing experiment could change, or could
@@ -245,17 +247,11 @@ func (j Judgement) Verdict() *Verdict {
 // gate ends here.
 func (v *Verdict) Conclude(t judge.Tally, found finding.Verdict) {
 	v.noteSkippedRows(t.Results)
-	names := map[judge.Selected][]string{}
-	var causes []judge.Selected
-	for _, s := range t.Unaccounted() {
-		cause := judge.Selected{Obstacle: s.Obstacle, Excused: s.Excused}
-		if names[cause] == nil {
-			causes = append(causes, cause)
-		}
-		names[cause] = append(names[cause], s.Name)
-	}
-	for _, cause := range causes {
-		own := slices.Compact(slices.Sorted(slices.Values(names[cause])))
+	causeOf := func(s judge.Selected) judge.Selected { return judge.Selected{Obstacle: s.Obstacle, Excused: s.Excused} }
+	for _, alike := range selection.Partition(t.Unaccounted(), causeOf) {
+		cause := causeOf(alike[0])
+		names := moreslices.Map(alike, func(s judge.Selected) string { return s.Name })
+		own := slices.Compact(slices.Sorted(slices.Values(names)))
 		text := fmt.Sprintf("not judged: %s: %s", cause.Reason, format.JoinFew(own, "; "))
 		if cause.Excused && !t.FailOnInconclusive {
 			v.Notes = append(v.Notes, text)

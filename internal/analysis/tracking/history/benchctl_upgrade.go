@@ -139,15 +139,8 @@ func configurationsOf(setups []*SetupRuns, keys []string) (all [][]*SetupRuns) {
 
 func erasOf(groups []selection.Group[*SetupRuns]) (all []*era) {
 	for i, g := range groups {
-		eras := map[definition]*era{}
-		for _, s := range g.Rows {
-			e := eras[s.definition()]
-			if e == nil {
-				e = &era{group: i}
-				eras[s.definition()] = e
-				all = append(all, e)
-			}
-			e.setups = append(e.setups, s)
+		for _, setups := range selection.Partition(g.Rows, (*SetupRuns).definition) {
+			all = append(all, &era{setups: setups, group: i})
 		}
 	}
 	return all

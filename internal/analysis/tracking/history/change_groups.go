@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // shiftGroup collects the shifts of one change.
@@ -214,19 +215,8 @@ func effectsOf(shifts []*Shift) (effects []Effect) {
 		subject
 		worse bool
 	}
-	index := map[direction]int{}
-	for _, s := range shifts {
-		id := direction{s.Line.subject(), s.Worse}
-		i, known := index[id]
-		if !known {
-			i = len(effects)
-			index[id] = i
-			effects = append(effects, Effect{})
-		}
-		effects[i].Shifts = append(effects[i].Shifts, s)
-	}
-	for i := range effects {
-		e := &effects[i]
+	for _, alike := range selection.Partition(shifts, func(s *Shift) direction { return direction{s.Line.subject(), s.Worse} }) {
+		e := Effect{Shifts: alike}
 		slices.SortStableFunc(e.Shifts, func(a, b *Shift) int { return cmp.Compare(b.size(), a.size()) })
 		s := e.Shifts[(len(e.Shifts)-1)/2]
 		e.Typical = s
@@ -236,6 +226,7 @@ func effectsOf(shifts []*Shift) (effects []Effect) {
 				e.Series = append(e.Series, other.Line.Series.Name)
 			}
 		}
+		effects = append(effects, e)
 	}
 	slices.SortStableFunc(effects, func(a, b Effect) int { return cmp.Compare(b.weight(), a.weight()) })
 	loss := slices.IndexFunc(effects, Effect.isLastingLoss)

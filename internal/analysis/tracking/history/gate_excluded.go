@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -54,10 +55,7 @@ func ScopeOf(ctx context.Context, from Source, e *selection.Expression, decides 
 	if !slices.Contains(keys, experimentKey) {
 		read = append(slices.Clip(keys), experimentKey)
 	}
-	deciding := make([]bool, len(keys))
-	for i, key := range keys {
-		deciding[i] = decides(key)
-	}
+	deciding := moreslices.Map(keys, decides)
 	match := e.Matcher()
 	var selected [][]string // the distinct values of the other keys
 	experimentAt := slices.Index(read, experimentKey)

@@ -64,10 +64,7 @@ func SeriesOf(setups []*SetupRuns, grouped bool) (all []*Series) {
 		keys := slices.Concat(changing, varying(group, fixed))
 		for _, lane := range separate(setupLane{setups: group}, keys) {
 			newest := lane.setups[len(lane.setups)-1]
-			values := make([]string, len(fixed))
-			for i, key := range fixed {
-				values[i] = newest.Value(key)
-			}
+			values := moreslices.Map(fixed, newest.Value)
 			s := &Series{
 				Name:     format.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
 				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys, Lanes: lane.names,

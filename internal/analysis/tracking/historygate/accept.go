@@ -8,7 +8,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // AcceptanceSource is a Source that stores acceptances.
@@ -26,8 +28,7 @@ func ReadAcceptances(ctx context.Context, m *comparison.Measured, from compariso
 
 // placeAcceptances gives each series the acceptances of its runs, and notes them.
 func (h *History) placeAcceptances() {
-	var ids []string
-	byID := map[string][]history.Acceptance{} // those that no listed change shows
+	var unshown []history.Acceptance // those that no listed change shows
 	for _, s := range h.Series {
 		for at, p := range s.Points {
 			for _, r := range RunsAt(p) {
@@ -40,27 +41,20 @@ func (h *History) placeAcceptances() {
 						continue
 					}
 					s.Acceptances = append(s.Acceptances, placed)
-					if shown {
-						continue
+					if !shown {
+						unshown = append(unshown, placed)
 					}
-					if byID[a.ID] == nil {
-						ids = append(ids, a.ID)
-					}
-					byID[a.ID] = append(byID[a.ID], placed)
 				}
 			}
 		}
 	}
-	for _, id := range ids {
-		var subjects []string
-		for _, a := range byID[id] {
-			subjects = append(subjects, a.Subject)
-		}
-		a, what := byID[id][0], "accepted the level of"
+	for _, alike := range selection.Partition(unshown, func(a history.Acceptance) string { return a.ID }) {
+		subjects := moreslices.Map(alike, func(a history.Acceptance) string { return a.Subject })
+		a, what := alike[0], "accepted the level of"
 		if a.Metric == "" {
 			what = "retired"
 		}
-		h.Notes = append(h.Notes, fmt.Sprintf("acceptance %s of %s %s %s: %s", id, h.Date(a.CreatedAt), what, format.JoinFew(subjects, "; "), a.Reason))
+		h.Notes = append(h.Notes, fmt.Sprintf("acceptance %s of %s %s %s: %s", a.ID, h.Date(a.CreatedAt), what, format.JoinFew(subjects, "; "), a.Reason))
 	}
 }
 

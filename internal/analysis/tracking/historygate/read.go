@@ -97,10 +97,7 @@ func OfComparison(margin float64, c *comparison.Comparison, overTime history.Tab
 
 // withTables finds the changes of all selected runs, and gives them to the tables. It ignores the results that these know to be invalid.
 func withTables(c *comparison.Comparison, margin float64, overTime history.Tables) *History {
-	var loads []*comparison.Workload
-	for _, w := range c.Workloads {
-		loads = append(loads, w.Selected())
-	}
+	loads := moreslices.Map(c.Workloads, (*comparison.Workload).Selected)
 	h := &History{Selection: c.Selection, From: c.From, Until: c.Until, OverTime: overTime, selected: c.SelectedRuns}
 	h.analyze(loads, margin)
 	return h

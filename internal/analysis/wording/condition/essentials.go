@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -23,7 +22,7 @@ import (
 var weakenedBy = map[Kind]func(*comparison.ComparedRun) bool{
 	Settings: skipsFsync,
 	Writes:   func(r *comparison.ComparedRun) bool { return skipsReplication(r) || isContradicted(r) },
-	Memory:   inMemory,
+	Memory:   (*comparison.ComparedRun).DataInMemory,
 	Reads:    mayReadStale,
 }
 
@@ -39,9 +38,7 @@ func skipsReplication(r *comparison.ComparedRun) bool {
 }
 
 func isContradicted(r *comparison.ComparedRun) bool {
-	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool {
-		return w.Code == warning.DurabilityContradicted.Code || w.Code == warning.ReplicationContradicted.Code
-	})
+	return warning.DurabilityContradicted.IsIn(r.Run) || warning.ReplicationContradicted.IsIn(r.Run)
 }
 
 func mayReadStale(r *comparison.ComparedRun) bool {

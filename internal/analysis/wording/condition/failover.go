@@ -35,7 +35,7 @@ func StateFailoverOfReview(r *concluded.Review) string {
 }
 
 func failoverFacts(names storename.Names, runs []*comparison.ComparedRun) (s Statement) {
-	declared := moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) })
+	declared := moreslices.Filter(runs, (*comparison.ComparedRun).NoFailover)
 	for _, store := range selection.ValuesOf(declared, "store") {
 		s = append(s, Fact{Kind: Failover, Store: store, Name: names.Name(store), Text: finding.NoFailover})
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -36,7 +37,7 @@ func describeWorkloads(runs []*comparison.ComparedRun) string {
 
 // describeParams returns a clause on the changed parameters that have no fact of their own, or "".
 func describeParams(w *concluded.Workload) string {
-	defaults := defaultsOf(w.Details.Definition)
+	defaults := sizing.DefaultParams(w.Details.Definition) // if they are unknown, every parameter is stated
 	var changed []string
 	for _, name := range slices.Sorted(maps.Keys(w.Runs[0].Params)) {
 		key := selection.ParamPrefix + name
@@ -54,18 +55,6 @@ func describeParams(w *concluded.Workload) string {
 		return " with " + format.JoinNames(changed...)
 	}
 	return ""
-}
-
-// defaultsOf returns nil if the defaults are unknown, so that every parameter is stated.
-func defaultsOf(definition *workload.Definition) map[string]string {
-	if definition == nil {
-		return nil
-	}
-	_, defaults, err := definition.Bind(nil)
-	if err != nil {
-		return nil
-	}
-	return defaults
 }
 
 // describeMix states the parameters that set the mix or the rate. If the client groups are described, their rates are

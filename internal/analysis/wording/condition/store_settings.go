@@ -231,10 +231,8 @@ func describeClients(runs []*comparison.ComparedRun) string {
 
 // commonSharing names the shared connections if all runs have the same, or returns "".
 func commonSharing(runs []*comparison.ComparedRun) string {
-	count := runs[0].Value(dimension.SharingKey)
-	shared := count != dimension.NoSharing && runs[0].Guarantees.SharedConnections > 0
-	if shared && !selection.Varies(runs, dimension.SharingKey) {
-		return dimension.DescribeSharing(count)
+	if runs[0].SharesConnections() && !selection.Varies(runs, dimension.SharingKey) {
+		return dimension.DescribeSharing(runs[0].Value(dimension.SharingKey))
 	}
 	return ""
 }

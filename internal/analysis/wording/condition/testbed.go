@@ -15,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -105,16 +104,12 @@ func describePlacement(w *concluded.Workload) string {
 
 // describeMemory returns a clause if some nodes kept their data in memory.
 func describeMemory(w *concluded.Workload) string {
-	if !slices.ContainsFunc(w.Runs, inMemory) {
+	if !slices.ContainsFunc(w.Runs, (*comparison.ComparedRun).DataInMemory) {
 		return ""
 	}
-	onDisk := func(r *comparison.ComparedRun) bool { return !inMemory(r) }
-	onlyLogs := !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return inMemory(r) && r.Setup.LogDir == "" })
+	onDisk := func(r *comparison.ComparedRun) bool { return !r.DataInMemory() }
+	onlyLogs := !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.DataInMemory() && r.Setup.LogDir == "" })
 	return format.If(onlyLogs, "log ") + "data in memory" + format.If(slices.ContainsFunc(w.Runs, onDisk), " in some runs")
-}
-
-func inMemory(r *comparison.ComparedRun) bool {
-	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.DataInMemory.Code })
 }
 
 // machinesOf describes each kind of machine on which benchctl executed the runs.
@@ -176,7 +171,7 @@ func emulatesDisksInMemory(w *concluded.Workload) bool {
 		filesystems[e.ID] = e.Filesystem
 	}
 	return !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool {
-		return r.Setup.Disk == "" || inMemory(r) || !machine.KeptInMemory(filesystems[r.Environment])
+		return r.Setup.Disk == "" || r.DataInMemory() || !machine.KeptInMemory(filesystems[r.Environment])
 	})
 }
 

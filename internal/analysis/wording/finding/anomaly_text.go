@@ -53,17 +53,14 @@ func (c AnomalyCase) location() string {
 }
 
 // clause describes the worst case, and says if some result is unknown.
-func (a Anomaly) clause(short bool) string {
+func (a Anomaly) clause() string {
 	words := a.Metric.Phrasing()
 	if !slices.ContainsFunc(a.Cases, func(c AnomalyCase) bool { return len(c.Values) > 0 }) {
 		return words.Noun + " could not be measured"
 	}
 	text := words.None
 	worst := a.Cases[0]
-	switch {
-	case a.Occurred() && short:
-		text = fmt.Sprintf(words.Occurred, "up to "+a.Metric.Unit.Format(worst.Worst()))
-	case a.Occurred():
+	if a.Occurred() {
 		others := len(moreslices.Filter(a.Cases[1:], func(c AnomalyCase) bool { return c.Worst() != 0 }))
 		text = fmt.Sprintf(words.Occurred, worst.formatWorst(a.Metric)) + worst.location() + worst.formatExtent(a.Metric)
 		if others > 0 {
@@ -74,5 +71,5 @@ func (a Anomaly) clause(short bool) string {
 	if len(unknown) == 0 {
 		return text
 	}
-	return text + "; the result is unknown in some runs" + format.If(len(unknown) == 1 && !short, unknown[0].location())
+	return text + "; the result is unknown in some runs" + format.If(len(unknown) == 1, unknown[0].location())
 }

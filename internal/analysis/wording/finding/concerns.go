@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -53,13 +54,8 @@ func (r Regression) opposes(other Regression) bool {
 }
 
 // uncoveredRegressions returns the regressions that the sentences about the cases do not state.
-func (s *Findings) uncoveredRegressions() (all []Regression) {
-	for _, r := range s.Concerns.Regressions {
-		if !r.Covered || s.BySetup.All != nil {
-			all = append(all, r)
-		}
-	}
-	return all
+func (s *Findings) uncoveredRegressions() []Regression {
+	return moreslices.Filter(s.Concerns.Regressions, func(r Regression) bool { return !r.Covered || s.BySetup.All != nil })
 }
 
 // StateConcerns returns a sentence on the concerns, or "". It has medians in place of confidence
@@ -86,10 +82,7 @@ func (w writer) stateConcerns(regressions []Regression) string {
 // describeConcerns describes the anomalies, the failures and the given regressions, or returns "".
 // If `bothSides` is set, it may use a second ratio for a regression of the other side.
 func (w writer) describeConcerns(regressions []Regression, bothSides bool) string {
-	var clauses []string
-	for _, a := range w.Concerns.Anomalies {
-		clauses = append(clauses, a.clause(false))
-	}
+	clauses := moreslices.Map(w.Concerns.Anomalies, Anomaly.clause)
 	if len(w.Concerns.KeptLocks) > 0 {
 		clauses = append(clauses, listWorst(w.Concerns.KeptLocks))
 	}
@@ -131,7 +124,7 @@ func (w writer) describeRegressions(all []Regression) string {
 // StateAnomalies returns a sentence on each anomaly that occurred, or that the workload looked for.
 func (s *Findings) StateAnomalies() (sentences []string) {
 	for _, a := range slices.Concat(s.Concerns.Anomalies, s.Absent) {
-		sentences = append(sentences, format.Capitalize(a.clause(false))+".")
+		sentences = append(sentences, format.Capitalize(a.clause())+".")
 	}
 	return sentences
 }

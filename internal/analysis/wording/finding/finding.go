@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -103,14 +104,8 @@ func Group(cases []Case) []Finding {
 
 // leadersFirst puts the findings that name a leader first.
 func leadersFirst(findings []Finding) []Finding {
-	var led, leaderless []Finding
-	for _, f := range findings {
-		if f.Outcome == Differs {
-			led = append(led, f)
-		} else {
-			leaderless = append(leaderless, f)
-		}
-	}
+	led := moreslices.Filter(findings, func(f Finding) bool { return f.Outcome == Differs })
+	leaderless := moreslices.Filter(findings, func(f Finding) bool { return f.Outcome != Differs })
 	return append(led, leaderless...)
 }
 

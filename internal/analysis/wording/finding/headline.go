@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -23,7 +24,7 @@ func (s *Findings) Headline() string {
 	switch {
 	case len(s.Cases) > 0:
 		if len(s.Opening) > 0 {
-			clauses = append(clauses, s.Opening[0].clause(false))
+			clauses = append(clauses, s.Opening[0].clause())
 		}
 		stated := w.statedFindings()
 		w.terse = len(stated) > 1 || len(regressions) > 0
@@ -65,10 +66,10 @@ func (w writer) answer() (all []Statement) {
 	add := func(topic, clause string) { all = append(all, Statement{topic, w.sentence(clause)}) }
 	for i, q := range w.Opening {
 		if i > 0 {
-			add(TopicValues, q.clause(false))
+			add(TopicValues, q.clause())
 			continue
 		}
-		add(Stores.Topic(), q.clause(false))
+		add(Stores.Topic(), q.clause())
 		if w.LostNoWrite {
 			add(Stores.Topic(), "no acknowledged write was lost")
 		}
@@ -258,14 +259,14 @@ func (s *Findings) StateDependence() string {
 	opposed := false
 	for side := range s.Sides {
 		beaten := map[int]bool{}
-		for _, c := range selectCases(all, func(c Case) bool { return c.ledBy(side) }) {
+		for _, c := range moreslices.Filter(all, func(c Case) bool { return c.ledBy(side) }) {
 			for _, rival := range c.Rivals {
 				beaten[rival.Side] = true
 			}
 		}
-		lost := selectCases(all, func(c Case) bool { return c.putsBehind(side) && beaten[c.Leader] })
+		lost := moreslices.Filter(all, func(c Case) bool { return c.putsBehind(side) && beaten[c.Leader] })
 		opposed = opposed || len(lost) > 0
-		nouns = append(nouns, s.decidingAxes(selectCases(s.Cases, func(c Case) bool { return c.ledBy(side) }), lost)...)
+		nouns = append(nouns, s.decidingAxes(moreslices.Filter(s.Cases, func(c Case) bool { return c.ledBy(side) }), lost)...)
 	}
 	if !opposed {
 		return ""
@@ -306,22 +307,13 @@ func (w writer) stateElsewhere() string {
 			{"is behind", func(c Case) bool { return c.putsBehind(side) && c.Outcome() != Differs && leadsMain(c) }},
 			{"is ahead in single runs", func(c Case) bool { return c.ShowsTrend && c.Leader == side && !bestInMain && c.isAheadUntested() }},
 		} {
-			cases := selectCases(w.Elsewhere, news.holds)
+			cases := moreslices.Filter(w.Elsewhere, news.holds)
 			if len(cases) > 0 {
 				clauses = append(clauses, join(" ", name, news.verb, describePlaces(w.Axes, placesOf(cases), placesOf(all))))
 			}
 		}
 	}
 	return strings.Join(clauses, "; ")
-}
-
-func selectCases(all []Case, wanted func(Case) bool) (cases []Case) {
-	for _, c := range all {
-		if wanted(c) {
-			cases = append(cases, c)
-		}
-	}
-	return cases
 }
 
 // forCases returns a writer with the phrases of the cases' metric. If the cases use different

@@ -44,7 +44,7 @@ func (s *Findings) StateConditions(c Conditions, cases []Case) string {
 // Obstacle returns the clause that says why sides are not like for like, or "" if they are.
 func (s *Findings) Obstacle(c Conditions) string {
 	clauses := append(slices.Clone(c.Premises), writer{Findings: s}.stateUnequal(c))
-	return strings.Join(slices.DeleteFunc(clauses, func(clause string) bool { return clause == "" }), ", and ")
+	return join(", and ", clauses...)
 }
 
 func (w writer) stateUnequal(c Conditions) string {

@@ -3,6 +3,7 @@ package finding
 import (
 	"strconv"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -46,10 +47,7 @@ func (dim Dimension) Name(value string) string {
 
 // Place returns a phrase such as "on 1 node and 3 nodes".
 func (dim Dimension) Place(values ...string) string {
-	names := make([]string, len(values))
-	for i, value := range values {
-		names[i] = dim.Name(value)
-	}
+	names := moreslices.Map(values, dim.Name)
 	return [...]string{"for ", "on ", "with "}[dim] + List(names)
 }
 

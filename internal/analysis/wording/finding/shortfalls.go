@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -23,12 +24,7 @@ func (m MissedRate) String() string {
 }
 
 // StateShortfalls returns a sentence on the missed rates, and one on the requests that failed because of faults.
-func (s *Findings) StateShortfalls() (sentences []string) {
-	for _, text := range s.Concerns.stateShortfalls() {
-		sentences = append(sentences, text+".")
-	}
-	return sentences
-}
+func (s *Findings) StateShortfalls() []string { return withFullStops(s.Concerns.stateShortfalls()) }
 
 func (c Concerns) stateShortfalls() []string {
 	repeated := slices.ContainsFunc(c.MissedRates, func(m MissedRate) bool { return m.Repeated })
@@ -43,9 +39,5 @@ func listWorst[T fmt.Stringer](all []T) string {
 	if len(all) > maxNamed {
 		return all[0].String() + ", which is the worst of " + format.Count(len(all), "such setup")
 	}
-	var texts []string
-	for _, one := range all {
-		texts = append(texts, one.String())
-	}
-	return strings.Join(texts, "; ")
+	return strings.Join(moreslices.Map(all, T.String), "; ")
 }

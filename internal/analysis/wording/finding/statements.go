@@ -56,7 +56,7 @@ func (s *Findings) Statements() []Statement {
 	}
 	add(topicPrecision, s.StateMissedGoal())
 	for _, a := range s.Absent {
-		add("", a.clause(false))
+		add("", a.clause())
 	}
 	if s.Stopping != nil {
 		add("", s.Stopping.Sentence())
@@ -80,12 +80,7 @@ func (s *Findings) Sentences() (sentences []string) {
 }
 
 // Qualifiers returns the sentences that every view of the headline must show, however little room it has.
-func (s *Findings) Qualifiers() (sentences []string) {
-	for _, text := range s.BySetup.qualifiers() {
-		sentences = append(sentences, text+".")
-	}
-	return sentences
-}
+func (s *Findings) Qualifiers() []string { return withFullStops(s.BySetup.qualifiers()) }
 
 func (s Setups) qualifiers() []string {
 	return nonEmpty(append([]string{s.StateRising()}, s.stateGeneratorLeads()...)...)

@@ -22,6 +22,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -136,7 +137,7 @@ func (s *Findings) LacksRepeats() bool {
 // latencyFirst groups the cases that are ranked by latency, and then those of throughput.
 func (s *Findings) latencyFirst(cases []Case) (all []Finding) {
 	for _, additive := range []bool{false, true} {
-		own := selectCases(cases, func(c Case) bool { return s.metricOf(c).Additive == additive })
+		own := moreslices.Filter(cases, func(c Case) bool { return s.metricOf(c).Additive == additive })
 		all = append(all, leadersFirst(Group(own))...)
 	}
 	return all

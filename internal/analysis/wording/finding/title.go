@@ -3,6 +3,8 @@ package finding
 import (
 	"cmp"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Titles returns alternative titles for a chart of the `shown` cases, or none if no case is decided. Each is the first clause
@@ -10,7 +12,7 @@ import (
 // the cases that one axis can name. A case without rivals only limits the scope. The `subject`, which may be empty,
 // is the scope of a title that covers all cases.
 func (s *Findings) Titles(shown []Case, subject string, withFactors bool) []string {
-	ranked := selectCases(shown, func(c Case) bool { return len(c.Rivals) > 0 && !c.Incomparable })
+	ranked := moreslices.Filter(shown, func(c Case) bool { return len(c.Rivals) > 0 && !c.Incomparable })
 	if len(ranked) == 0 {
 		return nil
 	}
@@ -23,7 +25,7 @@ func (s *Findings) Titles(shown []Case, subject string, withFactors bool) []stri
 	titles := w.titlesOf(f, placesOf(shown), subject, withFactors)
 	_, rest := exclusiveAxis(s.Axes, placesOf(f.Cases), placesOf(shown))
 	if len(rest) > 0 && len(rest) < len(f.Cases) {
-		f.Cases = selectCases(f.Cases, func(c Case) bool {
+		f.Cases = moreslices.Filter(f.Cases, func(c Case) bool {
 			return !slices.ContainsFunc(rest, func(p Place) bool { return slices.Equal(p, c.Place) })
 		})
 		titles = append(titles, w.titlesOf(f, placesOf(shown), subject, withFactors)...)

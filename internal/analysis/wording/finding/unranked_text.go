@@ -14,13 +14,12 @@ import (
 
 // Quote states results without ranking them: [Medians] or an [Anomaly].
 type Quote interface {
-	// clause omits details if it is short.
-	clause(short bool) string
+	clause() string
 }
 
-func joinQuotes[Q Quote](quotes []Q) (text string) {
+func joinQuotes(quotes []Quote) (text string) {
 	for _, q := range quotes {
-		text = join("; ", text, q.clause(false))
+		text = join("; ", text, q.clause())
 	}
 	return text
 }
@@ -41,9 +40,9 @@ func (s *Findings) Unranked(primary Medians) string {
 		if len(outages.Results) == 1 && outages.Results[0].N > 0 && !outages.Results[0].AtLeast && !outages.Results[0].NoOutage {
 			return OutageClause + " " + outages.format(outages.Results[0])
 		}
-		return outages.clause(false)
+		return outages.clause()
 	}
-	return cmp.Or(joinQuotes(s.Opening), primary.clause(true))
+	return cmp.Or(joinQuotes(s.Opening), primary.describe(true))
 }
 
 // Qualify adds the anomalies and failures to a statement of results that ranks nothing.
@@ -160,9 +159,11 @@ func (m Medians) formatRanges(measured []QuotedResult) string {
 	return List(texts)
 }
 
-// clause lists a few results, or gives the range of many. A short one gives the range of a few too, unless that
+func (m Medians) clause() string { return m.describe(false) }
+
+// describe lists a few results, or gives the range of many. A short one gives the range of a few too, unless that
 // would hide which of them have no value.
-func (m Medians) clause(short bool) string {
+func (m Medians) describe(short bool) string {
 	words := m.Metric.Phrasing()
 	subject := "the " + cmp.Or(m.Quantity, words.Quantity) + " is "
 	measured := m.bestFirst()

@@ -20,7 +20,7 @@ func TestAValueIsNeverGivenToASideThatHasNone(t *testing.T) {
 	} {
 		outages := Medians{Metric: metric.Of(workload.FigureOutage), Results: c.results}.After("kill:leader")
 		for _, short := range []bool{false, true} {
-			got := outages.clause(short)
+			got := outages.describe(short)
 			if !strings.Contains(got, c.want) {
 				t.Errorf("%s: got %q, want %q", name, got, c.want)
 			}

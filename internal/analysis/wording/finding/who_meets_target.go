@@ -191,10 +191,7 @@ func (t Targets) Titles() []string {
 
 // Sentences says who meets all targets and who does not, and then under which conditions. The first is short.
 func (t Targets) Sentences() []string {
-	var sentences []string
-	for _, clause := range t.clauses() {
-		sentences = append(sentences, clause+".")
-	}
+	sentences := withFullStops(t.clauses())
 	if len(sentences) == 0 {
 		return nil
 	}

@@ -17,17 +17,14 @@ import (
 const maxNamed = 3
 
 // List joins words as in "a, b and c".
-func List(words []string) string {
-	if last := len(words) - 1; last > 0 {
-		return strings.Join(words[:last], ", ") + " and " + words[last]
-	}
-	return strings.Join(words, "")
-}
+func List(words []string) string { return listWith(words, " and ") }
 
 // ListAlternatives joins words as in "a, b or c".
-func ListAlternatives(words []string) string {
+func ListAlternatives(words []string) string { return listWith(words, " or ") }
+
+func listWith(words []string, conjunction string) string {
 	if last := len(words) - 1; last > 0 {
-		return strings.Join(words[:last], ", ") + " or " + words[last]
+		return strings.Join(words[:last], ", ") + conjunction + words[last]
 	}
 	return strings.Join(words, "")
 }
@@ -72,6 +69,13 @@ func join(separator string, texts ...string) string {
 
 func nonEmpty(texts ...string) []string {
 	return moreslices.Filter(texts, func(text string) bool { return text != "" })
+}
+
+func withFullStops(texts []string) (sentences []string) {
+	for _, text := range texts {
+		sentences = append(sentences, text+".")
+	}
+	return sentences
 }
 
 // listable reports whether n names like the given one make a readable list.

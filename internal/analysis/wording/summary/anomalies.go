@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file puts lost leases and stale reads into summaries. Both can be rare, so sentences use
@@ -50,21 +51,18 @@ func (s *Summary) anomalyCases(w *comparison.Workload) (cases []anomalyCase) {
 	d, shortName := s.Differences, shortNames(w)
 	bySide := d != nil && d.Index != nil && s.splitsSeries()
 	for _, series := range w.Series {
+		nameOf := func(r *comparison.Row) string {
+			who := w.Names.Series(shortName(series))
+			if bySide {
+				if at, sided := d.Index.Places[r.ComparedRun]; sided {
+					return format.JoinNames(d.Label(int(at.Side)), who)
+				}
+			}
+			return who
+		}
 		for _, phase := range w.Phases {
-			first := len(cases)
-			for _, r := range series.InPhase(phase) {
-				who := w.Names.Series(shortName(series))
-				if bySide {
-					if at, sided := d.Index.Places[r.ComparedRun]; sided {
-						who = format.JoinNames(d.Label(int(at.Side)), who)
-					}
-				}
-				i := slices.IndexFunc(cases[first:], func(c anomalyCase) bool { return c.name == who })
-				if i < 0 {
-					i = len(cases) - first
-					cases = append(cases, anomalyCase{name: who, phase: phase})
-				}
-				cases[first+i].rows = append(cases[first+i].rows, r)
+			for _, rows := range selection.Partition(series.InPhase(phase), nameOf) {
+				cases = append(cases, anomalyCase{name: nameOf(rows[0]), phase: phase, rows: rows})
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -98,12 +99,8 @@ func (s *Summary) claimCases(w *comparison.Workload, found *finding.Findings, pl
 	if w.Grouped() {
 		stated = deciding
 	}
-	for _, r := range stated {
-		found.Cases = append(found.Cases, places.caseOf(r))
-	}
-	for _, r := range trend {
-		found.Elsewhere = append(found.Elsewhere, places.caseOf(r))
-	}
+	found.Cases = moreslices.Map(stated, places.caseOf)
+	found.Elsewhere = moreslices.Map(trend, places.caseOf)
 	found.Essential = nameSwept(w, deciding)
 	found.Where = format.JoinNames(found.Where, found.Essential)
 	s.RepeatsNeeded = finding.RepeatsNeeded(PlainCases(deciding))
@@ -179,7 +176,7 @@ func (s *Summary) primaryGaps(w *comparison.Workload) (gaps []finding.Omission) 
 		primary := w.PrimaryFor(m)
 		gaps = append(gaps, gapsOfBaseline(s.Differences, m.Name)...)
 		for _, g := range s.Differences.Gaps {
-			part := comparison.Part{Phase: g.Phase, Group: g.Group, Op: g.Op}
+			part := g.Row.Part()
 			if g.Metric == m.Name && primary(part) && !keepsLocks(w, part) {
 				gaps = append(gaps, finding.Omission{Name: g.Name, Reason: g.Reason})
 			}

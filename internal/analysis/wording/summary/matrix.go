@@ -25,7 +25,6 @@ type MatrixCell struct {
 	Nodes    int
 	Threads  int
 	Estimate stats.Estimate // the primary metric: see OverOperations
-	Series   *comparison.Series
 
 	// Disk, Fsync and Distance are the emulated latencies, if any.
 	Disk     string
@@ -143,7 +142,6 @@ func matrix(w *comparison.Workload, d *difference.Differences) *Matrix {
 			Nodes:    first.Nodes,
 			Threads:  first.Threads,
 			Estimate: OverOperations(w, s, workload.MetricName(m.Name)),
-			Series:   s,
 			Disk:     first.Setup.Disk,
 			Fsync:    first.Setup.Fsync,
 			Distance: first.Setup.Distance,

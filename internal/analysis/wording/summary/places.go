@@ -107,10 +107,7 @@ func nameSwept(w *comparison.Workload, claimed []Ranking) string {
 	if key != workload.OverThreads {
 		key = selection.ParamPrefix + key
 	}
-	var runs []*comparison.ComparedRun
-	for _, r := range claimed {
-		runs = append(runs, r.firstRun())
-	}
+	runs := moreslices.Map(claimed, Ranking.firstRun)
 	values := selection.ValuesOf(runs, key)
 	if len(values) != 1 {
 		return ""

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -43,7 +44,6 @@ type Entry struct {
 	Tied      bool // the rank is shared, because no difference was shown
 	Undecided bool // tied, but not shown to be equivalent to the previous entry or, in first place, to the best
 	Estimate  stats.Estimate
-	PerThread stats.Estimate // set if the workload reports throughput per thread at one thread count
 	// Ratio compares the side with Versus, which is normally the best side of the same
 	// group. The best side of each later group is compared with the ranking's first entry.
 	// The first entry has no ratio.
@@ -196,11 +196,7 @@ func (r Ranking) turnRate(side int) finding.TurnRate {
 
 // PlainCases converts rankings to the cases of package finding.
 func PlainCases(rankings []Ranking) []finding.Case {
-	cases := make([]finding.Case, len(rankings))
-	for i, r := range rankings {
-		cases[i] = r.asCase()
-	}
-	return cases
+	return moreslices.Map(rankings, Ranking.asCase)
 }
 
 // MetricOf returns the metric by which a case is ranked.

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -137,7 +138,8 @@ func (g setupGrid) describe(row *difference.Setup) (setup finding.NamedSetup) {
 	setup.Size = targetcheck.SizeOf(g.NodesOf(row.Run), row.Run.Threads)
 	setup.Voters = hasNonVoters(row)
 	if others := difference.WithoutKeys(g.namedSettings(), emulated...); len(others) > 0 {
-		setup.Settings = "with " + cmp.Or(nameSettings(row.Run, others), "the default settings")
+		values := moreslices.Map(others, row.Run.Value)
+		setup.Settings = "with " + cmp.Or(selection.Name(others, values), "the default settings")
 	}
 	if len(emulated) > 0 {
 		setup.Settings = format.JoinNames(setup.Settings, targetcheck.AxesOf(emulated, row.Run).Name(row.Run.Latencies()))
@@ -203,14 +205,6 @@ func seriesNames(setup *difference.Setup) []string {
 		}
 	}
 	return names
-}
-
-func nameSettings(r *comparison.ComparedRun, keys []string) string {
-	values := make([]string, len(keys))
-	for i, key := range keys {
-		values[i] = r.Value(key)
-	}
-	return selection.Name(keys, values)
 }
 
 // RowName names a part in a table. The two parts of a workload that only writes and reads are named for that.

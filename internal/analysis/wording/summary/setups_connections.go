@@ -61,11 +61,8 @@ func (g setupGrid) sharing(of *difference.Setup, described []finding.NamedSetup)
 		}
 		declared := series.Rows[0].Guarantees
 		s.OnePerThread = s.OnePerThread && declared.Connections == 1
-		if declared.ClientLibrary != "" && !slices.Contains(s.Libraries, declared.ClientLibrary) {
-			s.Libraries = append(s.Libraries, declared.ClientLibrary)
-		}
+		s.Libraries = moreslices.InsertSorted(s.Libraries, declared.ClientLibrary)
 	}
-	slices.Sort(s.Libraries)
 	return s
 }
 

@@ -15,8 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/workload"
-	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // addLimits names what limited each series.
@@ -221,7 +219,6 @@ func summary(w *comparison.Workload, d *difference.Differences) *Summary {
 		caveats = d.Caveats
 		if t := d.Table(d.Primary); t != nil && !w.LostNodes() && !d.BetweenLoads() {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, Rankings(d, t)
-			s.addPerThread(w)
 			s.addGroupRankings(w)
 			skipsMatrix := w.NoScaling && slices.Equal(d.By, []string{"store"})
 			if !skipsMatrix && !metric.Of(s.Metric.Name).Anomaly { // a matrix consists of ratios, and these metrics are often zero
@@ -239,16 +236,4 @@ func summary(w *comparison.Workload, d *difference.Differences) *Summary {
 	s.Waits = waits(w)
 	s.pickCaveats(w, caveats)
 	return s
-}
-
-// addPerThread sets Entry.PerThread if the workload's table and chart are per thread.
-func (s *Summary) addPerThread(w *comparison.Workload) {
-	if w.PrimaryFigure() != workload.FigurePerThread || w.Answers.Has(workload.FigureThroughput) || selection.Varies(w.Runs, "threads") {
-		return
-	}
-	for _, r := range s.Ranking {
-		for i, e := range r.Entries {
-			r.Entries[i].PerThread = comparison.Estimate(r.Row.Samples[e.SideIndex].Rows, (*comparison.Row).PerThread)
-		}
-	}
 }
