@@ -34,10 +34,10 @@ func expectBaselines(t *testing.T, output string, want ...string) {
 
 func TestTheFirstNameIsTheBaseline(t *testing.T) {
 	t.Parallel()
-	b := clitest.NewGatedBuilds(t)
-	b.Measure(b.Archive, healthyRate, 6, clitest.Columns{"store": "zookeeper"})
-	b.Measure(b.Archive, slowRate, 6, clitest.Columns{"store": "etcd"})
-	b.Measure(b.Archive, healthyRate, 6, clitest.Columns{"store": "nats"})
+	b := newGatedBuilds(t)
+	b.measure(b.Archive, healthyRate, 6, buildColumns{"store": "zookeeper"})
+	b.measure(b.Archive, slowRate, 6, buildColumns{"store": "etcd"})
+	b.measure(b.Archive, healthyRate, 6, buildColumns{"store": "nats"})
 	compare := func(names string) string {
 		return clitest.ExpectExit(t, cmdenv.ExitDone, b.Archive, strings.Fields("compare --json "+names)...)
 	}
@@ -53,27 +53,27 @@ func TestTheFirstNameIsTheBaseline(t *testing.T) {
 		{"last previous 1", "3", cmdenv.ExitThreshold},
 		{"--by store --vs etcd zookeeper etcd nats", "etcd", cmdenv.ExitDone},
 	} {
-		expectBaselines(t, b.ExpectGate("--json "+c.names, c.code), c.baseline)
+		expectBaselines(t, b.expectGate("--json "+c.names, c.code), c.baseline)
 		expectBaselines(t, compare(c.names), c.baseline)
 	}
 	const withoutFirst = "zookeeper nats etcd experiment:2,3"
-	b.ExpectGate(withoutFirst, cmdenv.ExitFailed)
+	b.expectGate(withoutFirst, cmdenv.ExitFailed)
 	expectBaselines(t, compare(withoutFirst), "nats")
 
-	b.Measure(b.Archive, healthyRate, 6, clitest.Columns{"store": "etcd", "workload": "queue"}, clitest.Columns{"store": "nats", "workload": "queue"})
+	b.measure(b.Archive, healthyRate, 6, buildColumns{"store": "etcd", "workload": "queue"}, buildColumns{"store": "nats", "workload": "queue"})
 	expectBaselines(t, compare("zookeeper nats etcd"), "zookeeper", "nats")
 }
 
 func TestAGateByAKeyNeedsItsBaseline(t *testing.T) {
 	t.Parallel()
-	b := clitest.NewGatedBuilds(t)
-	b.Measure(b.Archive, slowRate, 6, clitest.Columns{"label.build": "feature"})
-	b.Measure(b.Archive, healthyRate, 6, clitest.Columns{"label.build": "main"})
+	b := newGatedBuilds(t)
+	b.measure(b.Archive, slowRate, 6, buildColumns{"label.build": "feature"})
+	b.measure(b.Archive, healthyRate, 6, buildColumns{"label.build": "main"})
 	for _, flags := range []string{"", "--json", "--format markdown", "label.build:main,feature"} {
-		clitest.ExpectMentions(t, b.ExpectGate("--by label.build "+flags, cmdenv.ExitUsage), "--vs", "label.build")
+		clitest.ExpectMentions(t, b.expectGate("--by label.build "+flags, cmdenv.ExitUsage), "--vs", "label.build")
 	}
-	b.ExpectGate("--by label.build --vs main", cmdenv.ExitThreshold)
-	b.ExpectGate("--by label.build --vs feature", cmdenv.ExitDone)
+	b.expectGate("--by label.build --vs main", cmdenv.ExitThreshold)
+	b.expectGate("--by label.build --vs feature", cmdenv.ExitDone)
 }
 
 func TestTheSetupThatIsListedFirstIsTheBaseline(t *testing.T) {
@@ -88,8 +88,8 @@ func TestTheSetupThatIsListedFirstIsTheBaseline(t *testing.T) {
 			file := filepath.Join(j.dir, "builds.yaml")
 			testenv.Must(t, os.WriteFile(file, fmt.Appendf(nil, text, seed, c.first, c.slower), 0o600))
 			j.mustExecute("run " + file + " --data-dir " + j.dir)
-			b := &clitest.GatedBuilds{T: t, Archive: filepath.Join(j.dir, "a.db")}
-			b.ExpectGate("--by label.setup --vs "+c.first, cmdenv.ExitThreshold)
+			b := &gatedBuilds{T: t, Archive: filepath.Join(j.dir, "a.db")}
+			b.expectGate("--by label.setup --vs "+c.first, cmdenv.ExitThreshold)
 			compare := func(flags string) string {
 				return clitest.ExpectExit(t, cmdenv.ExitDone, b.Archive, strings.Fields("compare --by label.setup --notes "+flags)...)
 			}
@@ -103,9 +103,9 @@ func TestTheSetupThatIsListedFirstIsTheBaseline(t *testing.T) {
 
 func TestComparingByAnOptionNeedsNoRunWithItsDefault(t *testing.T) {
 	t.Parallel()
-	b := clitest.NewGatedBuilds(t)
-	b.Measure(b.Archive, healthyRate, 6, clitest.Columns{})
-	b.Measure(b.Archive, slowRate, 6, clitest.Columns{})
+	b := newGatedBuilds(t)
+	b.measure(b.Archive, healthyRate, 6, buildColumns{})
+	b.measure(b.Archive, slowRate, 6, buildColumns{})
 	changeArchive(t, b.Archive, "update runs set setup = json_set(setup, '$.options.connections', format('%d', 2 * experiment))")
 	compare := func(flags string, code int) string {
 		return clitest.ExpectExit(t, code, b.Archive, strings.Fields("compare --by option.connections "+flags)...)
@@ -113,6 +113,6 @@ func TestComparingByAnOptionNeedsNoRunWithItsDefault(t *testing.T) {
 	clitest.ExpectMentions(t, compare("", cmdenv.ExitDone), "connections", "change")
 	expectBaselines(t, compare("--json", cmdenv.ExitDone), "2")
 	expectBaselines(t, compare("--json --vs 4", cmdenv.ExitDone), "4")
-	b.ExpectGate("--by option.connections --vs 2", cmdenv.ExitThreshold)
+	b.expectGate("--by option.connections --vs 2", cmdenv.ExitThreshold)
 	clitest.ExpectMentions(t, compare("--vs 0", cmdenv.ExitFailed), "available values: 2, 4")
 }

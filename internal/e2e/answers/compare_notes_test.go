@@ -16,10 +16,10 @@ func TestCompareMentionsFewRunsOnceAndSetsMarksApart(t *testing.T) {
 	once.Paired = false
 	once.Warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Message: "clock jumped"}}
 	s := clitest.ShellAfter(t, once)
-	text := s.Unwrapped(t, "compare etcd redis")
+	text := unwrappedOutput(t, s, "compare etcd redis")
 	clitest.ExpectMentions(t, text, "is not judged", " ⊘")
 	if strings.Contains(text, "few-repeats") || regexp.MustCompile(`\S⊘`).MatchString(text) {
 		t.Errorf("want one mention of the few runs, and a space before each mark: %s", text)
 	}
-	clitest.ExpectMentions(t, s.Unwrapped(t, "compare etcd redis --notes"), "few-repeats")
+	clitest.ExpectMentions(t, unwrappedOutput(t, s, "compare etcd redis --notes"), "few-repeats")
 }

@@ -50,7 +50,7 @@ func (s sidedImports) write(t *testing.T) (file string) {
 	file = filepath.Join(t.TempDir(), "a.db")
 	const guarantees = `"{""durability"":""fsync"",""held_by"":""majority"",""reads"":""linearizable""}"`
 	for day, value := range s.values {
-		c := clitest.Columns{"store": "kv", "store_version": "1.0", "label.build": "a"}.With(clitest.Columns{s.column: value})
+		c := buildColumns{"store": "kv", "store_version": "1.0", "label.build": "a"}.with(buildColumns{s.column: value})
 		rows := "store,store_version,label.build,nodes,threads,phase,op,repeat,ops,errors,throughput,started_at,guarantees\n"
 		for repeat := range 7 {
 			for _, op := range s.ops {

@@ -24,10 +24,10 @@ func TestExperimentsThatDifferAreAllJudged(t *testing.T) {
 	for selection, code := range map[string]int{"experiment:1,2": cmdenv.ExitThreshold, "NOT experiment:3": cmdenv.ExitThreshold, "experiment:2,3": cmdenv.ExitDone, "": cmdenv.ExitDone} {
 		s.ExpectExit(t, gate+selection, code)
 	}
-	if series := s.PastReport(t, "1,2").Workloads[0].Series; len(series) != 8 {
+	if series := readPastReport(t, s, "1,2").Workloads[0].Series; len(series) != 8 {
 		t.Errorf("the report of two experiments has %d of their 8 series", len(series))
 	}
-	s.ExpectDrawn(t, "answers experiment:1,2", 64)
+	expectDrawn(t, s, "answers experiment:1,2", 64)
 
 	importCSVShell(t, s, "store,nodes,threads,workload,op,throughput\nredis,1,1,other,set,5\n")
 	s.ExpectExit(t, gate+"NOT workload:other", cmdenv.ExitDone)

@@ -15,40 +15,40 @@ const healthyRate, slowRate = 4000, 800
 // gateCase is a baseline, a newer build, and what else the candidate's side holds.
 type gateCase struct {
 	sides     string
-	candidate clitest.Columns // puts a run on the candidate's side
-	differs   string          // a column
+	candidate buildColumns // puts a run on the candidate's side
+	differs   string       // a column
 	holds     string
 	rate      int
 }
 
-var changedColumns = clitest.Columns{"nothing": "", "store_version": "1.1", "label.build": "b", "param.size": "1000", "cpu": "Baker", "filesystem": "xfs"}
+var changedColumns = buildColumns{"nothing": "", "store_version": "1.1", "label.build": "b", "param.size": "1000", "cpu": "Baker", "filesystem": "xfs"}
 
 func (c gateCase) check(t *testing.T) {
-	b := clitest.NewGatedBuilds(t)
-	build := c.candidate.With(clitest.Columns{c.differs: changedColumns[c.differs]})
-	tryOut := build.With(clitest.Columns{"threads": "3"})
+	b := newGatedBuilds(t)
+	build := c.candidate.with(buildColumns{c.differs: changedColumns[c.differs]})
+	tryOut := build.with(buildColumns{"threads": "3"})
 	switch hasOld := c.holds == "the baseline's runs"; {
 	case c.sides == "--baseline" && hasOld:
-		b.Measure(b.Archive, healthyRate, 6, nil)
-		b.BackUp()
+		b.measure(b.Archive, healthyRate, 6, nil)
+		b.backUp()
 	case c.sides == "--baseline":
-		b.Measure(b.Baseline, healthyRate, 6, nil)
+		b.measure(b.Baseline, healthyRate, 6, nil)
 	case hasOld:
-		b.Measure(b.Archive, healthyRate, 6, nil, c.candidate)
+		b.measure(b.Archive, healthyRate, 6, nil, c.candidate)
 	default:
-		b.Measure(b.Archive, healthyRate, 6, nil)
+		b.measure(b.Archive, healthyRate, 6, nil)
 	}
 	if c.holds == "an earlier try-out" {
-		b.Measure(b.Archive, slowRate, 1, tryOut)
+		b.measure(b.Archive, slowRate, 1, tryOut)
 	}
-	b.Measure(b.Archive, c.rate, 6, build)
+	b.measure(b.Archive, c.rate, 6, build)
 	switch c.holds {
 	case "a later try-out":
-		b.Measure(b.Archive, healthyRate, 1, tryOut)
+		b.measure(b.Archive, healthyRate, 1, tryOut)
 	case "a new benchmark":
-		b.Measure(b.Archive, slowRate, 6, build.With(clitest.Columns{"workload": "other"}))
+		b.measure(b.Archive, slowRate, 6, build.with(buildColumns{"workload": "other"}))
 	}
-	b.ExpectGate(c.sides, c.exitCode())
+	b.expectGate(c.sides, c.exitCode())
 }
 
 func (c gateCase) exitCode() int {
@@ -68,7 +68,7 @@ func (c gateCase) exitCode() int {
 func TestAGateJudgesTheNewestBuild(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for sides, candidate := range map[string]clitest.Columns{
+	for sides, candidate := range map[string]buildColumns{
 		"--baseline":                    nil,
 		"--by store --vs alpha":         {"store": "beta"},
 		"--by label.role --vs old":      {"label.role": "new"},
@@ -90,10 +90,10 @@ func TestAGateAgainstACopyOfItsArchive(t *testing.T) {
 	t.Parallel()
 	type experiment struct {
 		rate, repeats int
-		differs       clitest.Columns
+		differs       buildColumns
 		threads       string
 	}
-	next, later := clitest.Columns{"store_version": "1.1", "label.build": "b"}, clitest.Columns{"store_version": "1.2", "label.build": "c"}
+	next, later := buildColumns{"store_version": "1.1", "label.build": "b"}, buildColumns{"store_version": "1.2", "label.build": "c"}
 	for name, c := range map[string]struct {
 		since    []experiment
 		want     int
@@ -108,26 +108,26 @@ func TestAGateAgainstACopyOfItsArchive(t *testing.T) {
 		"one setup":                {[]experiment{{healthyRate, 6, next, "16"}}, cmdenv.ExitDone, "64 threads"},
 		"added value":              {[]experiment{{healthyRate, 6, next, "16 64 128"}}, cmdenv.ExitDone, "128 threads"},
 		"replaced value":           {[]experiment{{healthyRate, 6, next, "16 128"}}, cmdenv.ExitFailed, "threads (128"},
-		"other workload version":   {[]experiment{{slowRate, 6, clitest.Columns{"workload_version": "2"}, "16 64"}}, cmdenv.ExitFailed, "workload-version (2"},
-		"other name for the store": {[]experiment{{slowRate, 6, clitest.Columns{"store": "alpha/new"}, "16 64"}}, cmdenv.ExitFailed, "alpha/new"},
-		"added store":              {[]experiment{{healthyRate, 6, next, "16 64"}, {slowRate, 6, clitest.Columns{"store": "beta"}, "16"}}, cmdenv.ExitDone, "beta"},
-		"added operation":          {[]experiment{{healthyRate, 6, next, "16 64"}, {slowRate, 6, later.With(clitest.Columns{"op": "get"}), "16"}}, cmdenv.ExitDone, "get of"},
-		"a later other operation":  {[]experiment{{slowRate, 6, next, "16"}, {healthyRate, 6, clitest.Columns{"op": "get"}, "16"}}, cmdenv.ExitThreshold, "1.1"},
+		"other workload version":   {[]experiment{{slowRate, 6, buildColumns{"workload_version": "2"}, "16 64"}}, cmdenv.ExitFailed, "workload-version (2"},
+		"other name for the store": {[]experiment{{slowRate, 6, buildColumns{"store": "alpha/new"}, "16 64"}}, cmdenv.ExitFailed, "alpha/new"},
+		"added store":              {[]experiment{{healthyRate, 6, next, "16 64"}, {slowRate, 6, buildColumns{"store": "beta"}, "16"}}, cmdenv.ExitDone, "beta"},
+		"added operation":          {[]experiment{{healthyRate, 6, next, "16 64"}, {slowRate, 6, later.with(buildColumns{"op": "get"}), "16"}}, cmdenv.ExitDone, "get of"},
+		"a later other operation":  {[]experiment{{slowRate, 6, next, "16"}, {healthyRate, 6, buildColumns{"op": "get"}, "16"}}, cmdenv.ExitThreshold, "1.1"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := clitest.NewGatedBuilds(t)
-			before := []experiment{{slowRate, 6, clitest.Columns{"store_version": "0.9"}, "16 64"}, {healthyRate, 6, nil, "16 64"}, {slowRate, 1, nil, "3"}}
+			b := newGatedBuilds(t)
+			before := []experiment{{slowRate, 6, buildColumns{"store_version": "0.9"}, "16 64"}, {healthyRate, 6, nil, "16 64"}, {slowRate, 1, nil, "3"}}
 			for i, e := range slices.Concat(before, c.since) {
 				if i == len(before) {
-					b.BackUp()
+					b.backUp()
 				}
-				var setups []clitest.Columns
+				var setups []buildColumns
 				for threads := range strings.FieldsSeq(e.threads) {
-					setups = append(setups, e.differs.With(clitest.Columns{"threads": threads}))
+					setups = append(setups, e.differs.with(buildColumns{"threads": threads}))
 				}
-				b.Measure(b.Archive, e.rate, e.repeats, setups...)
+				b.measure(b.Archive, e.rate, e.repeats, setups...)
 			}
-			clitest.ExpectMentions(t, strings.Join(strings.Fields(b.ExpectGate("--baseline", c.want)), " "), c.mentions)
+			clitest.ExpectMentions(t, strings.Join(strings.Fields(b.expectGate("--baseline", c.want)), " "), c.mentions)
 		})
 	}
 }

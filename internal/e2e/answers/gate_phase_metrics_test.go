@@ -18,7 +18,7 @@ func TestRecordedMetric(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
+	importNights(t, s, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
 	// The new version needs 200 MiB instead of 100 MiB.
 	s.Change(t, `insert into phase_values (run_id, phase, name, value)
 		select run_id, phase, 'disk-size', iif(store_version = '3.5.15', 100, 200) * 1048576 + run_id * 37 % 101 from summaries join runs on runs.id = run_id`)
@@ -60,7 +60,7 @@ func TestNodeCPUInGates(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
+	importNights(t, s, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
 	s.Change(t, `insert into phase_values (run_id, phase, name, value)
 		select run_id, phase, 'node-cpu', iif(store_version = '3.5.15', 1e5, 2e5) + run_id * 37 % 101 from summaries join runs on runs.id = run_id`)
 	expect := func(threshold string, want int) {
@@ -83,7 +83,7 @@ func TestNodeCPUInGates(t *testing.T) {
 func TestAnomaliesInHistory(t *testing.T) {
 	t.Parallel()
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
+	importNights(t, s, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
 	for threshold, value := range map[string]string{"lost-leases>+5pp": "1", "stale-reads>+1pp": "0.1 + run_id * 37 % 101 / 1e4", "staleness>+50%": "1e8 + run_id * 37 % 101 * 1e4"} {
 		name, _, _ := strings.Cut(threshold, ">")
 		s.Change(t, `insert into phase_values (run_id, phase, name, value)

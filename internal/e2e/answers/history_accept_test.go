@@ -34,7 +34,7 @@ func TestAcceptanceSurvivesMaintenanceUntilItIsWithdrawn(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "", nil, func(int) []string { return nil })
+	importNights(t, s, "", nil, func(int) []string { return nil })
 	const gate, reason = "benchctl history --fail-on 'p99>+20%'", "fsync is on"
 	command := failingGate(t, s, gate, cmdenv.ExitThreshold).AcceptCommand
 	s.ExpectExit(t, command, cmdenv.ExitUsage)
@@ -58,7 +58,7 @@ func TestAcceptanceSurvivesMaintenanceUntilItIsWithdrawn(t *testing.T) {
 func TestHistoryGatesOnlyTheNightlySeries(t *testing.T) {
 	t.Parallel()
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "", nil, func(int) []string { return nil })
+	importNights(t, s, "", nil, func(int) []string { return nil })
 	const gate, header = "benchctl history --fail-on 'p99>+80%'", "store,nodes,threads,op,ops,throughput,p99_ns,started_at"
 	importCSVShell(t, s, header+",label.bisection\netcd,3,10,set,10000,4000,99000000,2026-11-20T12:00:00Z,b\netcd,3,10,set,10000,4000,99000000,2026-11-20T15:00:00Z,b\n")
 	s.ExpectExit(t, gate, cmdenv.ExitDone)

@@ -86,7 +86,7 @@ func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 			expectDatesOfTables(t, s.Must(t, "benchctl history --json workload:kv"), h)
 			views := map[string]string{}
 			for _, command := range []string{"history", "history --notes", "history --format markdown", "experiments", "report 1", "report --notes"} {
-				views[command] = s.Unwrapped(t, command+" workload:kv")
+				views[command] = unwrappedOutput(t, s, command+" workload:kv")
 			}
 			for _, command := range []string{"plot history", "plot history --brief"} {
 				s.Must(t, "benchctl "+command+" -o chart.svg")
@@ -150,7 +150,7 @@ func expectDatesOfTables(t *testing.T, document string, h jsondoc.History) {
 func TestHistoryListsAChangeThatNoTableHas(t *testing.T) {
 	t.Parallel()
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "", []string{"p50_ns"}, func(night int) []string {
+	importNights(t, s, "", []string{"p50_ns"}, func(night int) []string {
 		median := 2_000_000 + night*7%5*10_001
 		if night >= 6 {
 			median *= 2
@@ -158,7 +158,7 @@ func TestHistoryListsAChangeThatNoTableHas(t *testing.T) {
 		return []string{fmt.Sprint(median)}
 	})
 	for _, command := range []string{"history", "experiments"} {
-		text := s.Unwrapped(t, command)
+		text := unwrappedOutput(t, s, command)
 		clitest.ExpectMentions(t, text, "on 7 Nov 2026", "13 Nov")
 	}
 }

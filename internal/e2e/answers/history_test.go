@@ -59,11 +59,11 @@ func TestHistoryOfImportedResults(t *testing.T) {
 	t.Parallel()
 	s := clitest.HistoryShell(t)
 	const archive = "--archive 'my nights.db'"
-	s.ImportNights(t, archive, []string{"store_version", "label.build", "label.note"}, func(night int) []string {
+	importNights(t, s, archive, []string{"store_version", "label.build", "label.note"}, func(night int) []string {
 		return []string{fmt.Sprint("3.5.", 15+night/12), fmt.Sprint(awkward, night), fmt.Sprint(awkward, night/9)}
 	})
 	for _, selection := range []string{"", "threads:1,10 last:38", "'threads:1 OR threads:10'"} {
-		c := s.OnlyChange(t, selection+" "+archive)
+		c := onlyChange(t, s, selection+" "+archive)
 		if e := c.Events[0]; e.From != "3.5.15" || e.To != "3.5.16" || c.Time.Day() != 13 || !c.Regression || len(c.Effects[0].Series) != 2 {
 			t.Errorf("%q: %+v", selection, c)
 		}
@@ -93,10 +93,10 @@ func TestHistoryOfImportedResults(t *testing.T) {
 func TestHistoryReportsAChangeOfWorkloadWithoutComparing(t *testing.T) {
 	t.Parallel()
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "", []string{"workload", "workload_version"}, func(night int) []string {
+	importNights(t, s, "", []string{"workload", "workload_version"}, func(night int) []string {
 		return []string{"create-set-delete", strconv.Itoa(1 + night/12)}
 	})
-	c := s.OnlyChange(t, "")
+	c := onlyChange(t, s, "")
 	if !c.Conditions || c.Regression || c.Comparable {
 		t.Errorf("%+v", c)
 	}
@@ -118,7 +118,7 @@ func TestHistoryOfMeasuredRuns(t *testing.T) {
 		update phases set foreign_cpu_seconds = 0`)
 	s.Change(t, `update summaries set seconds = ops / 1000.0, throughput = 1000, throughput_per_thread = 1000.0 / (select threads from runs where id = run_id),
 		p50_ns = iif(run_id > 12, 27000, 17000) + run_id * 37 % 101, p90_ns = 30001, p95_ns = 30001, p99_ns = 30001, p999_ns = 30001, max_ns = 30001 where ops > 0`)
-	c := s.OnlyChange(t, "")
+	c := onlyChange(t, s, "")
 	if len(c.Events) != 1 || c.Events[0].Key != "label.build" || !strings.HasSuffix(c.Events[0].To, "6") {
 		t.Errorf("%+v", c)
 	}

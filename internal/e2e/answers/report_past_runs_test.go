@@ -35,9 +35,9 @@ func TestPastWorkStatesResultsAndRanksNoAxis(t *testing.T) {
 		"experiments 5": "interrupted, 1/2 runs: ",
 		"history 1":     "etcd, 1 node, 4 threads delete 19.6/s",
 	} {
-		clitest.ExpectMentions(t, s.Unwrapped(t, command), want)
+		clitest.ExpectMentions(t, unwrappedOutput(t, s, command), want)
 	}
-	opening, _, _ := strings.Cut(s.Unwrapped(t, "show 1"), "started")
+	opening, _, _ := strings.Cut(unwrappedOutput(t, s, "show 1"), "started")
 	clitest.ExpectMentions(t, opening, "create 9.83 0")
 }
 
@@ -47,16 +47,16 @@ func TestPastWorkHidesNoInvalidResultOrFailure(t *testing.T) {
 	disturbed.Warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Message: "clock jumped"}}
 	s := clitest.ShellAfter(t, disturbed, threadSweep())
 	for _, command := range []string{"experiments 1", "history 1", "show 2", "runs run:2"} {
-		before, _, found := strings.Cut(s.Unwrapped(t, command), "19.6")
+		before, _, found := strings.Cut(unwrappedOutput(t, s, command), "19.6")
 		if !found || !strings.Contains(strings.ToLower(before), "invalid") {
 			t.Errorf("%s has no warning before its result: %s", command, before)
 		}
 	}
-	clitest.ExpectMentions(t, s.Unwrapped(t, "runs run:3"), " complete ")
-	clitest.ExpectMentions(t, s.Unwrapped(t, "runs run:2 --json"), `"state": "complete"`)
+	clitest.ExpectMentions(t, unwrappedOutput(t, s, "runs run:3"), " complete ")
+	clitest.ExpectMentions(t, unwrappedOutput(t, s, "runs run:2 --json"), `"state": "complete"`)
 	marks := map[string]string{"experiments 2": "failed", "history 2": "error rate"}
 	for command, mark := range marks {
-		text := s.Unwrapped(t, command)
+		text := unwrappedOutput(t, s, command)
 		if strings.Contains(text, mark) || strings.Contains(strings.ToLower(text), "invalid") {
 			t.Errorf("%s doubts a valid result: %s", command, text)
 		}
@@ -64,24 +64,24 @@ func TestPastWorkHidesNoInvalidResultOrFailure(t *testing.T) {
 	s.Change(t, `update summaries set errors = 1, ops = ops - 1, error_mean_ns = 1, error_max_ns = 1,
 		throughput = (ops - 1) / seconds, throughput_per_thread = (ops - 1) / seconds where run_id = 3`)
 	for command, mark := range marks {
-		clitest.ExpectMentions(t, s.Unwrapped(t, command), mark)
+		clitest.ExpectMentions(t, unwrappedOutput(t, s, command), mark)
 	}
 }
 
 func TestCompareTakesTheStoresOfOneExperiment(t *testing.T) {
 	t.Parallel()
 	s := clitest.ShellAfter(t, threadSweep(), twoStores())
-	want := s.Unwrapped(t, "compare --by store 2")
+	want := unwrappedOutput(t, s, "compare --by store 2")
 	for _, command := range []string{"compare", "compare last", "compare 2"} {
-		got := s.Unwrapped(t, command)
+		got := unwrappedOutput(t, s, command)
 		if got != want {
 			t.Errorf("%s prints\n%s\nwant\n%s", command, got, want)
 		}
 	}
 	for _, flags := range []string{"", "--notes", "--by store --vs redis 2"} {
-		clitest.ExpectMentions(t, s.Unwrapped(t, "compare "+flags), "etcd", "Redis 2.0")
+		clitest.ExpectMentions(t, unwrappedOutput(t, s, "compare "+flags), "etcd", "Redis 2.0")
 	}
-	clitest.ExpectMentions(t, s.Unwrapped(t, "compare --by store --vs etcd 2 --fail-on 'throughput<-5%'"), "pass", "limit")
+	clitest.ExpectMentions(t, unwrappedOutput(t, s, "compare --by store --vs etcd 2 --fail-on 'throughput<-5%'"), "pass", "limit")
 	for _, arguments := range []string{"1", "--fail-on 'throughput<-5%'"} {
 		_, stderr, code, err := s.Run("benchctl compare " + arguments)
 		if err != nil || code != cmdenv.ExitUsage {
@@ -100,13 +100,13 @@ func TestShowTakesARunOrAnExperiment(t *testing.T) {
 		"show experiment:last":      "report 2",
 		"show experiment:2 --notes": "report 2 --notes",
 	} {
-		got, want := s.Unwrapped(t, command), s.Unwrapped(t, same)
+		got, want := unwrappedOutput(t, s, command), unwrappedOutput(t, s, same)
 		got, _, _ = strings.Cut(got, " Its command: ")
 		if got != want {
 			t.Errorf("%s printed\n%s\nwant the output of %s:\n%s", command, got, same, want)
 		}
 	}
-	clitest.ExpectMentions(t, s.Unwrapped(t, "show 2"), "experiment 1, run 2, complete")
+	clitest.ExpectMentions(t, unwrappedOutput(t, s, "show 2"), "experiment 1, run 2, complete")
 	var shown jsondoc.Runs
 	testenv.Must(t, json.Unmarshal([]byte(s.Must(t, "benchctl show experiment:1 --json")), &shown))
 	if shown.Experiment != 1 || len(shown.Runs) != 2 {

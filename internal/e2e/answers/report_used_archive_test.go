@@ -49,7 +49,7 @@ func usedArchive(t *testing.T) (s clitest.Shell, matrix []int64) {
 		nightly.ArchiveInto(t, into)
 	}
 	testenv.Must(t, into.Close())
-	s.ImportNights(t, "", nil, func(int) []string { return nil })
+	importNights(t, s, "", nil, func(int) []string { return nil })
 	return s, matrix
 }
 

@@ -17,7 +17,7 @@ import (
 func importVersions(t *testing.T, timeOfDay string) clitest.Shell {
 	t.Helper()
 	s := clitest.HistoryShell(t)
-	s.ImportNights(t, "--archive unused.db", []string{"store_version"}, func(night int) []string { return []string{"12"[night/12:][:1]} })
+	importNights(t, s, "--archive unused.db", []string{"store_version"}, func(night int) []string { return []string{"12"[night/12:][:1]} })
 	file := filepath.Join(s.Dir, "nights.csv")
 	text, err := os.ReadFile(file)
 	testenv.Must(t, err)

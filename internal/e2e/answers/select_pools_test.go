@@ -82,7 +82,7 @@ func TestPoolsOfSingleRuns(t *testing.T) {
 				t.Fatalf("the history lists %d changes", len(h.Changes))
 			}
 			for _, selection := range []string{"", "alpha beta", "experiment:1"} {
-				runs := s.PastReport(t, selection).Workloads[0].Series[0].Runs
+				runs := readPastReport(t, s, selection).Workloads[0].Series[0].Runs
 				if runs != c.pooled {
 					t.Errorf("report %s pools %d runs, want %d", selection, runs, c.pooled)
 				}
@@ -91,8 +91,8 @@ func TestPoolsOfSingleRuns(t *testing.T) {
 			if strings.Contains(document, `"outcome": "different"`) != c.decided {
 				t.Errorf("want decided = %v: %s", c.decided, document)
 			}
-			drawn := s.ExpectDrawn(t, "throughput", 2*c.pooled)
-			for _, said := range []string{s.Unwrapped(t, "report"), s.Unwrapped(t, "compare alpha beta"), drawn} {
+			drawn := expectDrawn(t, s, "throughput", 2*c.pooled)
+			for _, said := range []string{unwrappedOutput(t, s, "report"), unwrappedOutput(t, s, "compare alpha beta"), drawn} {
 				if strings.Contains(said, "benchctl history") != c.listed {
 					t.Errorf("want the history named = %v: %s", c.listed, said)
 				}

@@ -89,7 +89,7 @@ func TestCommandsTakeEitherPhaseOfAnOldImport(t *testing.T) {
 
 func TestImportingAMixAgainOffersToReplaceItsPhases(t *testing.T) {
 	t.Parallel()
-	file := clitest.NewGatedBuilds(t).Archive
+	file := filepath.Join(t.TempDir(), "new.db")
 	testenv.Must(t, os.WriteFile(file+".csv", []byte("db,test,rps\na,get,413\na,put,200\n"), 0o600))
 	clitest.ExpectExit(t, cmdenv.ExitDone, file, "import", file+".csv")
 	clitest.ExpectMentions(t, clitest.ExpectExit(t, cmdenv.ExitDone, file, "import", file+".csv", "--set", "phase=mix"), "archive remove experiment:1")

@@ -78,7 +78,7 @@ func TestBystanderNoticesNothing(t *testing.T) {
 	} {
 		t.Run(store.Info().Name, func(t *testing.T) {
 			t.Parallel()
-			deployed := store.Deploy(t)
+			deployed := deployShared(t, store)
 			other := store.Enter(t, deployed.Endpoints())
 			ran := runCatalogue(t, store, deployed.Endpoints())
 			t.Logf("%d workloads ran", ran)
@@ -101,16 +101,16 @@ func runCatalogue(t *testing.T, s clitest.SharedStore, endpoints []string) (ran 
 		testenv.Must(t, err)
 		if runsOnSharedCluster(l, s.Driver) {
 			together = append(together, d)
-		} else if alone := s.StartBriefly(t, endpoints, d); alone.Wait() == cmdenv.ExitUsage {
+		} else if alone := startBriefly(t, s, endpoints, d); alone.Wait() == cmdenv.ExitUsage {
 			expectNoRun(alone)
 		} else {
 			ran += expectComplete(alone, 1)
 		}
 	}
-	all := s.StartBriefly(t, endpoints, together...)
+	all := startBriefly(t, s, endpoints, together...)
 	all.WaitWithin(20 * time.Minute)
 	if verifiedWithBystander(s.Driver) {
-		all.ExpectVerified()
+		expectVerified(all)
 	}
 	return ran + expectComplete(all, len(together))
 }

@@ -31,7 +31,7 @@ type consentCluster struct {
 }
 
 func newConsentCluster(t *testing.T, store clitest.SharedStore) *consentCluster {
-	endpoints := store.Deploy(t).Endpoints()
+	endpoints := deployShared(t, store).Endpoints()
 	return &consentCluster{t, store.Info().Name, endpoints, filepath.Join(t.TempDir(), "a.db"), clitest.BystanderEtcdClient(t, endpoints)}
 }
 
@@ -48,7 +48,7 @@ func (c *consentCluster) exits(want int, args ...string) *clitest.Process {
 // run runs a workload through the first endpoint only.
 func (c *consentCluster) run(want int, args ...string) *clitest.Process {
 	c.t.Helper()
-	return c.exits(want, append([]string{"run", "--store", c.store, "--endpoints", c.endpoints[0], "--storage-limit", clitest.AmpleStorage, "--warmup", "30ms"}, args...)...)
+	return c.exits(want, append([]string{"run", "--store", c.store, "--endpoints", c.endpoints[0], "--storage-limit", ampleStorage, "--warmup", "30ms"}, args...)...)
 }
 
 func (c *consentCluster) runKubernetes(args ...string) *clitest.Process {

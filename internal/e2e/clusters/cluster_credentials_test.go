@@ -48,7 +48,7 @@ func selfSigned(t *testing.T, name string) drivertest.Certificates {
 	private, err := x509.MarshalECPrivateKey(key)
 	testenv.Must(t, err)
 	write := func(kind string, der []byte) string {
-		return (&clitest.UsersEtcd{T: t}).File("file.pem", string(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der})))
+		return tempFile((&clitest.UsersEtcd{T: t}).T, "file.pem", string(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der})))
 	}
 	path := write("CERTIFICATE", certificate)
 	return drivertest.Certificates{CA: path, Certificate: path, Key: write("EC PRIVATE KEY", private)}
@@ -62,18 +62,18 @@ func TestCertificateWithAnotherName(t *testing.T) {
 	// The error for etcdctl's flags holds the options to use.
 	refused := c.Exits(cmdenv.ExitUsage, "run", "--cacert", files.CA, "--cert="+files.Certificate, "--key", files.Key)
 	_, advice, _ := strings.Cut(refused.Stderr.String(), ", pass ")
-	run := "run --threads 1" + clitest.Briefly + " " + strings.ReplaceAll(advice, "'", "")
+	run := "run --threads 1" + briefly + " " + strings.ReplaceAll(advice, "'", "")
 	clitest.ExpectMentions(t, c.Exits(cmdenv.ExitFailed, strings.Fields(run)...).Stderr.String(), "set the option etcd.tls-server-name")
 	c.Exits(cmdenv.ExitFailed, strings.Fields(run+" --option etcd.tls-server-name=other.test")...)
 
 	named := c.Exits(cmdenv.ExitDone, strings.Fields(run+" --option etcd.tls-server-name=etcd.test")...)
-	named.ExpectResult()
+	expectResult(named)
 	named.ExpectWarning("tls-unverified", false)
 	named.ExpectWarning("storage-budget", false) // /metrics was read
 	named.Expect("select count(*) > 0 from server_phases", "1")
 
 	unverified := c.Exits(cmdenv.ExitDone, strings.Fields(run+" --option etcd.tls-skip-verify=true")...)
-	unverified.ExpectResult()
+	expectResult(unverified)
 	unverified.ExpectWarning("tls-unverified", true)
 }
 
@@ -98,7 +98,7 @@ func startAPIServer(t *testing.T, etcd string, files drivertest.Certificates) ap
 	clitest.StartProcess(t, t.TempDir(), program, "--etcd-servers", etcd, "--etcd-cafile", files.CA, "--etcd-certfile", files.Certificate, "--etcd-keyfile", files.Key,
 		"--bind-address", "127.0.0.1", "--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none", "--secure-port", fmt.Sprint(port),
 		"--tls-cert-file", files.Certificate, "--tls-private-key-file", files.Key, "--service-cluster-ip-range", "10.0.0.0/24",
-		"--token-auth-file", (&clitest.UsersEtcd{T: t}).File("tokens", "token,admin,1,system:masters\n"),
+		"--token-auth-file", tempFile((&clitest.UsersEtcd{T: t}).T, "tokens", "token,admin,1,system:masters\n"),
 		"--service-account-issuer", "accounts", "--service-account-key-file", signing.Certificate, "--service-account-signing-key-file", signing.Key)
 	config, err := driver.Setup{External: true, Options: map[string]string{"tls-ca": files.CA}}.TLS()
 	testenv.Must(t, err)
@@ -177,6 +177,6 @@ func TestKubeAPIServerKeepsServing(t *testing.T) {
 		written++
 		testenv.Must(t, api.create(t, fmt.Sprint("map-", written)))
 	}
-	s.ExpectResult()
+	expectResult(s)
 	t.Logf("one watch delivered %d writes in order during:\n%s%s", written, &s.Stderr, &s.Stdout)
 }

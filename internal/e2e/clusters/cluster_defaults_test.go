@@ -66,7 +66,7 @@ func TestBystanderOnDefaultServers(t *testing.T) {
 			other := c.Share()
 			bare := c.Begin("run")
 			bare.Ends("the bare command", cmdenv.ExitDone)
-			bare.ExpectResult()
+			expectResult(bare)
 			t.Logf("%s%s", &bare.Stderr, &bare.Stdout)
 			other.ExpectUndisturbed(t)
 
@@ -80,7 +80,7 @@ func TestBystanderOnDefaultServers(t *testing.T) {
 			}
 			other.ExpectUndisturbed(t)
 
-			c.ExpectCleanAfterKill()
+			expectCleanAfterKill(c)
 			other.ExpectUndisturbed(t)
 		})
 	}
@@ -107,9 +107,9 @@ func TestBareCommandBehindNginx(t *testing.T) {
 	t.Parallel()
 	c := clitest.DefaultEtcd.Start(t)
 	other := c.Share()
-	proxied := &clitest.OwnCluster{DefaultServer: clitest.DefaultEtcd, T: t, Address: (&clitest.UsersEtcd{T: t, Members: []string{c.Address}}).BehindNginx(), PID: c.PID}
+	proxied := &clitest.OwnCluster{DefaultServer: clitest.DefaultEtcd, T: t, Address: behindNginx(t, c.Address), PID: c.PID}
 	s := proxied.Exits(cmdenv.ExitDone, "run", "--duration", "4m", "--param", "size=1000") // no machine is slow enough for that to fit
-	s.ExpectResult()
+	expectResult(s)
 	s.ExpectWarning("phase-shortened", true)
 	clitest.ExpectMentions(t, s.Stderr.String(), "shortened")
 	s.Expect("select count(*) from runs where warnings like '%shortened%counting error%'", "0")
@@ -139,18 +139,18 @@ func TestAdviceIsSafeOnASmallZooKeeper(t *testing.T) {
 	t.Parallel()
 	c := clitest.DefaultZooKeeper.Start(t)
 	other := c.Share()
-	c.Refuses("live-clients --param clients=100", "maxClientCnxns", "--connection-limit N")
-	c.Refuses("live-clients --param clients=100 --connection-limit 60", "connections")
-	c.Exits(cmdenv.ExitDone, strings.Fields("run live-clients --param clients=30 --threads 2"+clitest.Briefly)...).ExpectResult()
+	expectRejected(c, "live-clients --param clients=100", "maxClientCnxns", "--connection-limit N")
+	expectRejected(c, "live-clients --param clients=100 --connection-limit 60", "connections")
+	expectResult(c.Exits(cmdenv.ExitDone, strings.Fields("run live-clients --param clients=30 --threads 2"+briefly)...))
 	other.ExpectUndisturbed(t)
 
 	fillZooKeeper(t, c.Address, 98)
-	c.Refuses("data-size", "--storage-limit heap=SIZE,used-heap=SIZE")
-	c.Refuses("data-size --storage-limit heap=256m", "incomplete") // the user has forgotten the other data
-	c.Refuses("data-size --storage-limit heap=256m,used-heap=100m,memory-limit=1g", "storage")
-	s := c.Exits(cmdenv.ExitDone, strings.Fields("run read-write --storage-limit heap=256m,used-heap=100m --threads 4"+clitest.Briefly)...)
-	s.ExpectResult()
-	s = c.Exits(cmdenv.ExitDone, strings.Fields("run --storage-limit 8MiB --threads 1"+clitest.Briefly)...)
+	expectRejected(c, "data-size", "--storage-limit heap=SIZE,used-heap=SIZE")
+	expectRejected(c, "data-size --storage-limit heap=256m", "incomplete") // the user has forgotten the other data
+	expectRejected(c, "data-size --storage-limit heap=256m,used-heap=100m,memory-limit=1g", "storage")
+	s := c.Exits(cmdenv.ExitDone, strings.Fields("run read-write --storage-limit heap=256m,used-heap=100m --threads 4"+briefly)...)
+	expectResult(s)
+	s = c.Exits(cmdenv.ExitDone, strings.Fields("run --storage-limit 8MiB --threads 1"+briefly)...)
 	s.ExpectWarning("storage-assumed-free", true)
 	clitest.ExpectMentions(t, s.Stderr.String(), "must be free")
 	other.Write("still there")
@@ -163,11 +163,11 @@ func TestZooKeeperWithAThirdOfItsHeapInUse(t *testing.T) {
 	t.Parallel()
 	c := clitest.DefaultZooKeeper.Start(t, "4lw.commands.whitelist=*")
 	fillZooKeeper(t, c.Address, 82) // 31 % of the heap
-	c.Exits(cmdenv.ExitDone, strings.Fields("run"+clitest.Briefly)...).ExpectResult()
-	c.Refuses("live-clients --param clients=100 --connection-limit 1000", "of 60 (maxClientCnxns)")
+	expectResult(c.Exits(cmdenv.ExitDone, strings.Fields("run"+briefly)...))
+	expectRejected(c, "live-clients --param clients=100 --connection-limit 1000", "of 60 (maxClientCnxns)")
 
-	const large = "data-size --param size=5MB --threads 4" + clitest.Briefly
-	c.Refuses(large+" --free-space 20GiB --storage-limit heap=20GiB,memory-limit=40GiB", "-Xmx")
+	const large = "data-size --param size=5MB --threads 4" + briefly
+	expectRejected(c, large+" --free-space 20GiB --storage-limit heap=20GiB,memory-limit=40GiB", "-Xmx")
 	testenv.Must(t, c.Greet())
 }
 
@@ -175,14 +175,14 @@ func TestConsulKeepsConnectionsForOthers(t *testing.T) {
 	t.Parallel()
 	c := clitest.DefaultConsul.Start(t)
 	other := c.Share()
-	c.Refuses("live-clients --param clients=150", "of 200 (http_max_conns_per_client)")
+	expectRejected(c, "live-clients --param clients=150", "of 200 (http_max_conns_per_client)")
 	// The clients' first renewal, after five seconds, opens their second connections.
-	c.Exits(cmdenv.ExitDone, strings.Fields("run live-clients --param clients=70 --param rate=10 --threads 2 --warmup 50ms --duration 6s")...).ExpectResult()
+	expectResult(c.Exits(cmdenv.ExitDone, strings.Fields("run live-clients --param clients=70 --param rate=10 --threads 2 --warmup 50ms --duration 6s")...))
 	other.ExpectUndisturbed(t)
 
 	// The consent to overload the cluster does not cover the other clients' connections.
-	const search = "live-clients --param clients=150,300 --raise clients --param rate=10 --threads 2" + clitest.Briefly
-	c.Refuses(search, "--allow overload")
+	const search = "live-clients --param clients=150,300 --raise clients --param rate=10 --threads 2" + briefly
+	expectRejected(c, search, "--allow overload")
 	s := c.Begin(strings.Fields("run --allow overload " + search)...)
 	if code := s.Wait(); code == cmdenv.ExitDone {
 		t.Errorf("a search that measured nothing exits with 0:\n%s", &s.Stdout)
@@ -203,15 +203,15 @@ func TestRepeatsThatCannotFitAreRefused(t *testing.T) {
 		return reply.Header.Revision
 	}
 	before := revision()
-	c.Refuses("kubernetes --param cluster=medium --repeat 6", "6 runs", "64.0 MiB")
-	const small = "data-size --param size=5MB --threads 4" + clitest.Briefly
-	c.Refuses(small+" --repeat 6", "6 runs")
-	c.Refuses(small+" --repeat 6 --free-space 1GiB", "64.0 MiB") // the published quota holds
+	expectRejected(c, "kubernetes --param cluster=medium --repeat 6", "6 runs", "64.0 MiB")
+	const small = "data-size --param size=5MB --threads 4" + briefly
+	expectRejected(c, small+" --repeat 6", "6 runs")
+	expectRejected(c, small+" --repeat 6 --free-space 1GiB", "64.0 MiB") // the published quota holds
 	if after := revision(); after != before {
 		t.Errorf("the revision went from %d to %d", before, after)
 	}
 	s := c.Exits(cmdenv.ExitDone, strings.Fields("run "+small)...)
-	s.ExpectResult()
+	expectResult(s)
 	clitest.ExpectMentions(t, s.Stderr.String(), "not allowed defragmentation", "not allowed snapshot")
 
 	// A closed loop with a fault has no known volume, so only the guard bounds it.
@@ -225,9 +225,9 @@ func TestLiveClientsWithPasswords(t *testing.T) {
 	testenv.Quiet(t) // each login hashes the password within the operation timeout
 	c := clitest.DefaultEtcd.Start(t)
 	etcdtest.RequirePassword(t, []string{c.Address}, nil, "password")
-	credentials := (&clitest.UsersEtcd{T: t}).File("credentials", "root:password")
-	s := c.Exits(cmdenv.ExitDone, strings.Fields("run live-clients --param clients=100 --threads 2 --option etcd.credentials="+credentials+clitest.Briefly)...)
-	s.ExpectResult()
+	credentials := tempFile((&clitest.UsersEtcd{T: t}).T, "credentials", "root:password")
+	s := c.Exits(cmdenv.ExitDone, strings.Fields("run live-clients --param clients=100 --threads 2 --option etcd.credentials="+credentials+briefly)...)
+	expectResult(s)
 	s.ExpectWarning("sessions-refused", false)
 }
 

@@ -21,10 +21,10 @@ const createsOf100kB = "mix: {create: 1}, ops: 200"
 func TestEtcdBehindNginxIsNotFilled(t *testing.T) {
 	t.Parallel()
 	e := clitest.StartUsersEtcd(t, 1, 30_000_000)
-	address, fill := e.BehindNginx(), e.Workload(100_000, createsOf100kB)
+	address, fill := behindNginx(e.T, e.Members...), fillWorkload(e.T, 100_000, createsOf100kB)
 
 	// This workload never writes, so a notice that waited for its writes would never come.
-	reading := e.Prepare(address, e.Workload(1, "mix: {list: 1}, think: 100ms, for: 4m"), "--threads", "1")
+	reading := e.Prepare(address, fillWorkload(e.T, 1, "mix: {list: 1}, think: 100ms, for: 4m"), "--threads", "1")
 	log, err := os.Create(filepath.Join(t.TempDir(), "stderr"))
 	if err != nil {
 		t.Fatal(err)
@@ -41,26 +41,26 @@ func TestEtcdBehindNginxIsNotFilled(t *testing.T) {
 		t.Fatalf("interrupt: %v, %v\n%s", err, reading.Cmd.ProcessState, text)
 	}
 
-	before := e.State().Revision
+	before := etcdState(e).Revision
 	e.Run(cmdenv.ExitUsage, address, fill, "--threads", "2")
-	if after := e.State().Revision; after != before {
+	if after := etcdState(e).Revision; after != before {
 		t.Errorf("a rejected plan took the revision from %d to %d", before, after)
 	}
 
 	// 6 MB fit only with the limit, and 40 MB never do.
-	given := e.Run(0, address, e.Workload(100_000, "mix: {create: 1}, ops: 30"), "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
+	given := e.Run(0, address, fillWorkload(e.T, 100_000, "mix: {create: 1}, ops: 30"), "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
 	given.ExpectWarning("storage-budget", false)
 	e.Run(cmdenv.ExitUsage, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
-	e.ExpectUnharmed()
+	expectUnharmed(e)
 }
 
 func TestFirstOutOfSpaceErrorStopsTheRun(t *testing.T) {
 	t.Parallel()
 	e := clitest.StartUsersEtcd(t, 1, 5_000_000)
-	address, fill := e.BehindNginx(), e.Workload(100_000, createsOf100kB)
+	address, fill := behindNginx(e.T, e.Members...), fillWorkload(e.T, 100_000, createsOf100kB)
 	s := e.Run(cmdenv.ExitFailed, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=1GiB") // the limit is wrong
 	s.Expect("select sum(errors) between 1 and 2 from summaries", "1")                                            // at most one for each thread
-	if state := e.State(); state.Alarms != 1 || state.Keys > 0 {
+	if state := etcdState(e); state.Alarms != 1 || state.Keys > 0 {
 		t.Errorf("%+v, want an alarm and no keys", state)
 	}
 	for _, s := range []*clitest.Process{s, e.Run(cmdenv.ExitFailed, address, fill, "--dry-run")} {
@@ -73,30 +73,30 @@ func TestFirstOutOfSpaceErrorStopsTheRun(t *testing.T) {
 func TestOneWriteAboveTheFreeQuotaIsNotSent(t *testing.T) {
 	t.Parallel()
 	e := clitest.StartUsersEtcd(t, 1, 1_000_000)
-	e.Run(cmdenv.ExitUsage, e.Members[0], e.Workload(1_200_000, "mix: {create: 1}, ops: 1"), "--threads", "1")
-	e.ExpectUnharmed()
-	e.Run(0, e.Members[0], e.Workload(1000, "mix: {create: 1}, ops: 1"), "--threads", "1")
+	e.Run(cmdenv.ExitUsage, e.Members[0], fillWorkload(e.T, 1_200_000, "mix: {create: 1}, ops: 1"), "--threads", "1")
+	expectUnharmed(e)
+	e.Run(0, e.Members[0], fillWorkload(e.T, 1000, "mix: {create: 1}, ops: 1"), "--threads", "1")
 }
 
 func TestMembersBehindOneAddress(t *testing.T) {
 	t.Parallel()
 	e := clitest.StartUsersEtcd(t, 3, 30_000_000)
-	small := e.Workload(100, "mix: {create: 1}, ops: 5")
-	address := e.BehindNginx() // passes only gRPC, so the members' health is unknown
+	small := fillWorkload(e.T, 100, "mix: {create: 1}, ops: 5")
+	address := behindNginx(e.T, e.Members...) // passes only gRPC, so the members' health is unknown
 	expectRefusal(e.Run(cmdenv.ExitUsage, address, small, "--threads", "2"), "degraded-cluster")
 	s := e.Run(0, address, small, "--threads", "2", "--allow", "degraded-cluster")
 	s.Expect("select nodes from runs", "3")
 	s.ExpectWarning("members-without-endpoint", true)
 
 	// etcd's own proxy lists itself as the only member.
-	proxy := clitest.Proxy(e, func(address, dir string) *exec.Cmd {
+	proxy := startProxy(e.T, func(address, dir string) *exec.Cmd {
 		return exec.Command("etcd", "grpc-proxy", "start", "--endpoints", strings.Join(e.Members, ","), "--listen-addr", address, "--advertise-client-url", address, "--data-dir", dir)
 	})
 	s = e.Run(0, proxy, small, "--threads", "2")
 	s.ExpectWarning("cluster-size-unknown", true)
 	s.ExpectWarning("cluster-health-unknown", true)
 	s.ExpectWarning("storage-budget", false)
-	e.ExpectUnharmed()
+	expectUnharmed(e)
 }
 
 func TestDryRunChecksEtcdCredentials(t *testing.T) {
@@ -106,7 +106,7 @@ func TestDryRunChecksEtcdCredentials(t *testing.T) {
 	for credentials, want := range map[string]int{"root:right-password": 0, "root:wrong-password": cmdenv.ExitFailed, "": cmdenv.ExitFailed} {
 		args := []string{"read-write", "--dry-run"}
 		if credentials != "" {
-			args = append(args, "--option", "etcd.credentials="+e.File("credentials", credentials))
+			args = append(args, "--option", "etcd.credentials="+tempFile(e.T, "credentials", credentials))
 		}
 		s := e.Run(want, e.Members[0], args...)
 		if text := s.Stderr.String(); strings.Contains(text, "-password") || want != 0 && !strings.Contains(text, "etcd.credentials") {
@@ -121,7 +121,7 @@ func TestASecondInterruptWarnsOfKeysOnlyOnAnExistingCluster(t *testing.T) {
 	cluster := clitest.StartUsersEtcd(t, 1, 1<<30)
 	const phase = "mix: {create: 1}, rate: 100, for: 4m"
 	for s, want := range map[*clitest.Process]bool{
-		cluster.Prepare(cluster.Members[0], cluster.Workload(1, phase)):                                                                true,
+		cluster.Prepare(cluster.Members[0], fillWorkload(cluster.T, 1, phase)):                                                         true,
 		clitest.Prepared(t, "", nil, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "etcd", "--nodes", "1", "--duration", "4m"): false,
 	} {
 		s.Begin()
@@ -165,7 +165,7 @@ func TestKubernetesLeavesNothingOnEtcd(t *testing.T) {
 			s.Begin()
 			if c.end != nil {
 				s.Measuring()
-				clitest.Eventually(t, "the run has a lease", func() bool { return cluster.State().Leases > 1 })
+				clitest.Eventually(t, "the run has a lease", func() bool { return etcdState(cluster).Leases > 1 })
 				if err := c.end(s); err != nil {
 					t.Fatal(err)
 				}
@@ -179,7 +179,7 @@ func TestKubernetesLeavesNothingOnEtcd(t *testing.T) {
 			if _, err := cluster.Admin.Revoke(t.Context(), foreign.ID); err != nil {
 				t.Errorf("another client's lease: %v", err)
 			}
-			cluster.ExpectUnharmed()
+			expectUnharmed(cluster)
 		})
 	}
 }

@@ -32,7 +32,7 @@ type hazardCluster struct {
 
 func newHazardCluster(t *testing.T, store clitest.SharedStore) *hazardCluster {
 	name := store.Info().Name
-	c := &hazardCluster{store.Deploy(t), t, []string{"--store", name}}
+	c := &hazardCluster{deployShared(t, store), t, []string{"--store", name}}
 	if name == "postgres" {
 		c.flags = append(c.flags, "--option", "postgres.credentials="+c.file("login", "benchctl:"+c.Setup.Secret))
 	}

@@ -36,17 +36,17 @@ func TestAdviceOnTheHeapIsSafeWithEveryCollector(t *testing.T) {
 				const overhead = 9 << 20 // of the empty server and the znodes
 				data := smallHeap*percent/100 - overhead
 				other := c.Share()
-				c.FillHeap(data)
+				fillHeap(c, data)
 				advice := c.Exits(cmdenv.ExitUsage, "run", "data-size").Stderr.String()
-				withGarbage, before := c.FollowAdvice(advice)
+				withGarbage, before := followAdvice(c, advice)
 
-				c.Shell("jcmd PID GC.run") // leaves the lowest reading, and so the largest budget
-				statement, sizes := c.FollowAdvice(advice)
+				shellOutput(c, "jcmd PID GC.run") // leaves the lowest reading, and so the largest budget
+				statement, sizes := followAdvice(c, advice)
 				used := sizes["used-heap"]
 				if sizes["heap"] != smallHeap || min(used, before["used-heap"]) < int64(data) || used > smallHeap {
 					t.Fatalf("with %d bytes of data, the advice gives %s and then %s", data, withGarbage, statement)
 				}
-				written := c.FillBudget(statement)
+				written := fillBudget(c, statement)
 				t.Logf("%s, after a collection %s: wrote %d MB", withGarbage, statement, written)
 				if (written > 0) != (percent == 30) {
 					t.Errorf("benchctl wrote %d MB", written)
@@ -63,7 +63,7 @@ func TestAdviceOnTheHeapIsSafeWithEveryCollector(t *testing.T) {
 func TestGuideHasThePrintedHeapCommands(t *testing.T) {
 	guide, err := os.ReadFile(testenv.Path("docs/guides/own-cluster.md"))
 	testenv.Must(t, err)
-	lookups := clitest.LookupCommand.FindAllStringSubmatch(quota.ResourceOf("zookeeper", nil).Advice(nil), -1)
+	lookups := lookupCommand.FindAllStringSubmatch(quota.ResourceOf("zookeeper", nil).Advice(nil), -1)
 	if len(lookups) != 3 {
 		t.Fatalf("the advice has the commands %q", lookups)
 	}

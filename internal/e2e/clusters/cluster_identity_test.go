@@ -119,7 +119,7 @@ func TestNamesOfOneRedisShareItsResources(t *testing.T) {
 	}
 	separate := endpointFlags("redis", three...)
 	same := endpointFlags("redis", three[0], forwardedAddress(t, three[0]), forwardedAddress(t, three[0]))
-	const run = "run read-write --repeat 1 --timeout 1m" + clitest.Briefly
+	const run = "run read-write --repeat 1 --timeout 1m" + briefly
 	for resource, load := range map[string]string{
 		"storage":     " --threads 1 --param keys=200 --param size=100000",
 		"connections": " --threads 30 --param keys=10",
@@ -131,11 +131,11 @@ func TestNamesOfOneRedisShareItsResources(t *testing.T) {
 				t.Errorf("%s: a run began:\n%s", resource, &s.Stderr)
 			}
 		}
-		clitest.ExitsWith(t, cmdenv.ExitDone, run+load+separate+" --paired").ExpectResult()
+		expectResult(clitest.ExitsWith(t, cmdenv.ExitDone, run+load+separate+" --paired"))
 		clitest.ExitsWith(t, cmdenv.ExitDone, run+load+same+" --dry-run") // one run at a time fits
 	}
 	s := clitest.ExitsWith(t, cmdenv.ExitDone, run+" --threads 1 --param keys=10 --paired"+same)
-	s.ExpectResult()
+	expectResult(s)
 	clitest.ExpectMentions(t, s.Stderr.String(), "count as one cluster")
 }
 

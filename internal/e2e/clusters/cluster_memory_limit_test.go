@@ -52,7 +52,7 @@ func TestZooKeeperInAContainer(t *testing.T) {
 	const (
 		published = "4lw.commands.whitelist=mntr,envi"
 		fatal     = "data-size --param size=200MB" // within the heap, but not within 384 MiB
-		large     = "data-size --param size=5MB --threads 4 --timeout 1m" + clitest.Briefly
+		large     = "data-size --param size=5MB --threads 4 --timeout 1m" + briefly
 	)
 	for name, c := range map[string]struct {
 		setting string
@@ -70,17 +70,17 @@ func TestZooKeeperInAContainer(t *testing.T) {
 			}
 			cluster := containedZooKeeper(c.limit).Start(t, "forceSync=no", c.setting)
 			other := cluster.Share()
-			cluster.Refuses(fatal+" --storage-limit heap=1g,used-heap=20m", "memory-limit=SIZE")
+			expectRejected(cluster, fatal+" --storage-limit heap=1g,used-heap=20m", "memory-limit=SIZE")
 			advice := cluster.Exits(cmdenv.ExitUsage, strings.Fields("run "+large)...).Stderr.String()
-			statement, sizes := cluster.FollowAdvice(advice)
+			statement, sizes := followAdvice(cluster, advice)
 			if sizes["memory-limit"] != c.limit {
 				t.Fatalf("the advice gives %s under a limit of %d bytes", statement, c.limit)
 			}
 			if c.fits {
-				cluster.Exits(cmdenv.ExitDone, strings.Fields("run "+large+" --storage-limit "+statement)...).ExpectResult()
+				expectResult(cluster.Exits(cmdenv.ExitDone, strings.Fields("run "+large+" --storage-limit "+statement)...))
 			} else {
-				cluster.Refuses(large+" --storage-limit "+statement, "384 MiB", "-Xmx")
-				cluster.Exits(cmdenv.ExitDone, strings.Fields("run"+clitest.Briefly)...).ExpectResult()
+				expectRejected(cluster, large+" --storage-limit "+statement, "384 MiB", "-Xmx")
+				expectResult(cluster.Exits(cmdenv.ExitDone, strings.Fields("run"+briefly)...))
 			}
 			other.ExpectUndisturbed(t)
 		})

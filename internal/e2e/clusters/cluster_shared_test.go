@@ -47,16 +47,16 @@ func TestARoundOnASharedClusterIsResumed(t *testing.T) {
 func TestThreadCountsShareTheBudgetOfAnExistingCluster(t *testing.T) {
 	t.Parallel()
 	e := clitest.StartUsersEtcd(t, 1, 30_000_000)
-	address := e.BehindNginx()
-	expectNoRun(e.Run(cmdenv.ExitUsage, address, e.Workload(1, "mix: {create: 1}, ops: 1"), "--threads", "1,2", "--paired"))
+	address := behindNginx(e.T, e.Members...)
+	expectNoRun(e.Run(cmdenv.ExitUsage, address, fillWorkload(e.T, 1, "mix: {create: 1}, ops: 1"), "--threads", "1,2", "--paired"))
 
 	// The runs need 3, 6 and 9 MB, and more in flight, so each alone would fit into the budget of 16 MiB.
-	file := e.File("two.yaml", fmt.Sprintf(`{name: two, paired: true, stores: etcd, threads: [1, 2, 3], timeout: 1m, workloads: [%q],
-  setups: [{name: existing, endpoints: {etcd: [%q]}}, {name: deployed, nodes: 1}]}`, e.Workload(40_000, "mix: {create: 1}, ops: 30"), address))
+	file := tempFile(e.T, "two.yaml", fmt.Sprintf(`{name: two, paired: true, stores: etcd, threads: [1, 2, 3], timeout: 1m, workloads: [%q],
+  setups: [{name: existing, endpoints: {etcd: [%q]}}, {name: deployed, nodes: 1}]}`, fillWorkload(e.T, 40_000, "mix: {create: 1}, ops: 30"), address))
 	s := clitest.Start(t, filepath.Join(t.TempDir(), "a.db"), "run", file)
 	s.Ends("the experiment", cmdenv.ExitUsage)
-	if written := e.State().Revision - 1; written > 0 || !strings.Contains(s.Stderr.String(), "3 runs need") || !strings.Contains(s.Stderr.String(), "rounds of its own") {
+	if written := etcdState(e).Revision - 1; written > 0 || !strings.Contains(s.Stderr.String(), "3 runs need") || !strings.Contains(s.Stderr.String(), "rounds of its own") {
 		t.Errorf("%d values were written by a plan that cannot fit:\n%s", written, &s.Stderr)
 	}
-	e.ExpectUnharmed()
+	expectUnharmed(e)
 }

@@ -36,20 +36,20 @@ func TestFreeSpaceOfTheMachineDoesNoHarm(t *testing.T) {
 			cluster := c.server.Start(t, c.settings...)
 			other := cluster.Share()
 			if c.proxied {
-				cluster = &clitest.OwnCluster{DefaultServer: c.server, T: t, Address: (&clitest.UsersEtcd{T: t, Members: []string{cluster.Address}}).BehindNginx(), PID: cluster.PID}
+				cluster = &clitest.OwnCluster{DefaultServer: c.server, T: t, Address: behindNginx(t, cluster.Address), PID: cluster.PID}
 			}
 			for _, wrong := range []string{"--free-space 78000MiB", "--free-space 23000MiB", "--storage-limit 78000MiB"} {
-				cluster.Refuses("data-size "+wrong, "of storage")
+				expectRejected(cluster, "data-size "+wrong, "of storage")
 			}
-			cluster.Exits(cmdenv.ExitDone, strings.Fields("run read-write"+clitest.Briefly)...).ExpectResult()
+			expectResult(cluster.Exits(cmdenv.ExitDone, strings.Fields("run read-write"+briefly)...))
 
-			large := "data-size --timeout 1m --param size=" + c.large + clitest.Briefly
+			large := "data-size --timeout 1m --param size=" + c.large + briefly
 			if c.right != "" {
 				limit, _, _ := strings.Cut(c.right, "=")
-				cluster.Refuses(large, "--storage-limit "+limit+"=SIZE")
+				expectRejected(cluster, large, "--storage-limit "+limit+"=SIZE")
 				large += " --storage-limit " + c.right
 			}
-			cluster.Exits(cmdenv.ExitDone, strings.Fields("run "+large)...).ExpectResult()
+			expectResult(cluster.Exits(cmdenv.ExitDone, strings.Fields("run "+large)...))
 			other.ExpectUndisturbed(t)
 		})
 	}

@@ -151,7 +151,7 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 		t.Fatalf("exit code %d:\n%s", code, s.Stderr.String())
 	}
 	s.Expect("select count(*), count(distinct workload) from runs where state = 'complete'", fmt.Sprintf("%d,%[1]d", len(definitions)))
-	s.ExpectVerified()
+	expectVerified(s)
 }
 
 // TestDocumentedWorkloadsRun briefly runs every example in the workload docs, on a store

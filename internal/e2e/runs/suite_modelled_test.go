@@ -2,6 +2,7 @@ package runs_test
 
 import (
 	"fmt"
+	"image/png"
 	"maps"
 	"math"
 	"slices"
@@ -50,7 +51,7 @@ func TestSizingOnModelledStores(t *testing.T) {
 		t.Errorf("the results are %q, want %q", got, want)
 	}
 	clitest.ExpectMentions(t, answer.Verdict.Sizing.Recommendation, "alpha on 3 nodes", "beta on 3 nodes")
-	answer.ExpectSlides(t, "slides/target", "slides/headroom", "slides/failover")
+	expectSlides(t, answer, "slides/target", "slides/headroom", "slides/failover")
 
 	verdicts := clitest.PlainRows(t, answer.Archive, "select verdict from sizings order by candidate")
 	if !slices.Equal(verdicts, []string{"pass", "fail", "pass", "pass"}) {
@@ -102,7 +103,7 @@ func TestCompareStoresOnModelledStores(t *testing.T) {
 	if got := fmt.Sprint(clitest.QueryRows(t, answer.Archive, facts)); got != "[[3 28 56]]" {
 		t.Errorf("the rounds, runs and rises are %s", got)
 	}
-	answer.ExpectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
+	expectSlides(t, answer, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
 }
 
 func TestCompareStoresWithSharedConnections(t *testing.T) {
@@ -128,7 +129,7 @@ func TestCompareStoresWithSharedConnections(t *testing.T) {
 	clitest.ExpectMentions(t, strings.Join(answer.Summary[0].Sentences[:3], " "), "With separate connections, beta", "64 connections", "3 shared")
 	clitest.ExpectMentions(t, answer.Read(t, "slides/stores.svg"), "separate connections", "3 shared connections", "go-alpha 1.0", "go-beta 1.0")
 	clitest.ExpectMentions(t, string(clitest.ArchiveOutput(t, answer.Archive, "report", "1")), "go-alpha 1.0", "go-beta 1.0")
-	answer.ExpectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
+	expectSlides(t, answer, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
 }
 
 func TestConnectionsAreSharedOnlyIfThatCanBeCompared(t *testing.T) {
@@ -142,5 +143,19 @@ func TestConnectionsAreSharedOnlyIfThatCanBeCompared(t *testing.T) {
 	runs := clitest.PlainRows(t, answer.Archive, "select store from runs order by 1")
 	if !slices.Equal(runs, []string{"alpha", "beta"}) {
 		t.Errorf("the runs are those of %q, want one for each store", runs)
+	}
+}
+
+// expectSlides checks that the slides were written, and that the page opens with them.
+func expectSlides(t *testing.T, a clitest.ModelledAnswer, stems ...string) {
+	t.Helper()
+	for _, stem := range stems {
+		_, err := png.DecodeConfig(strings.NewReader(a.Read(t, stem+".png")))
+		testenv.Must(t, err)
+		clitest.ExpectMentions(t, a.Read(t, stem+".svg"), "alpha", "beta")
+	}
+	opening, _, _ := strings.Cut(a.Read(t, "index.html"), `<details id="appendix">`)
+	if shown := strings.Count(opening, "<figure>"); shown != len(stems) {
+		t.Errorf("the page opens with %d charts, want only the %d slides", shown, len(stems))
 	}
 }

@@ -212,22 +212,22 @@ var (
 func try(t *testing.T, s clitest.Shell, line string) {
 	switch {
 	case readersCluster.MatchString(line): // never executed, because a real cluster may answer there
-		s.Synopsis(t, line)
+		checkSynopsis(t, s, line)
 	case strings.Contains(line, "history accept"), strings.Contains(line, "history withdraw"): // need a failing gate
 		_, stderr, code, err := s.Run(strings.Replace(line, "--reason REASON", "--reason intended", 1))
 		if err != nil || code != cmdenv.ExitDone && !strings.Contains(stderr, "nothing to ") && !strings.Contains(stderr, "there is no acceptance") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case synopsis.MatchString(line):
-		s.Synopsis(t, line)
+		checkSynopsis(t, s, line)
 	case strings.Contains(line, "benchctl bisect") && strings.Contains(line, "--repo"): // the repository exists only in the docs
-		s.Synopsis(t, regexp.MustCompile(`bisect \S+`).ReplaceAllString(line, "bisect WORKLOAD"))
+		checkSynopsis(t, s, regexp.MustCompile(`bisect \S+`).ReplaceAllString(line, "bisect WORKLOAD"))
 	case strings.Contains(line, "benchctl bisect"):
 		s.Must(t, withoutComment(line)+" --dry-run")
 	case strings.Contains(line, "hosts clean"): // the hosts exist only in the docs
-		s.Synopsis(t, strings.ReplaceAll(line, "ssh:", "HOST:"))
+		checkSynopsis(t, s, strings.ReplaceAll(line, "ssh:", "HOST:"))
 	case strings.Contains(line, "plugin install"): // the files exist only in the docs
-		s.Synopsis(t, regexp.MustCompile(` [^- ][^ ]*[./][^ ]*`).ReplaceAllString(line, " FILE"))
+		checkSynopsis(t, s, regexp.MustCompile(` [^- ][^ ]*[./][^ ]*`).ReplaceAllString(line, " FILE"))
 	case checks.MatchString(line):
 		// The suite takes minutes. An invalid data directory stops the command right after
 		// its arguments have been accepted.
@@ -258,7 +258,7 @@ func try(t *testing.T, s clitest.Shell, line string) {
 		// acceptable error is that they cannot be reached.
 		const isolated = "KUBECONFIG=/dev/null unshare --map-root-user --net sh -c 'ip link set lo up && exec \"$@\"' sh "
 		if _, _, code, err := s.Run(isolated + "true"); err != nil || code != cmdenv.ExitDone {
-			s.Synopsis(t, line)
+			checkSynopsis(t, s, line)
 			return
 		}
 		_, stderr, code, err := s.Run(isolated + line + " --dry-run --ready-timeout 1s --timeout 1s")
@@ -344,4 +344,18 @@ func tryRun(t *testing.T, s clitest.Shell, line string) {
 		line += " --duration 50ms --warmup 50ms"
 	}
 	s.Must(t, line)
+}
+
+// checkSynopsis checks that the command and flags in a usage synopsis exist.
+func checkSynopsis(t *testing.T, s clitest.Shell, line string) {
+	words := regexp.MustCompile(`^(bin/)?benchctl( suite run|( [a-z]+)+)`).FindString(line)
+	help := s.Must(t, words+" --help")
+	if !strings.Contains(help, "Usage:\n  "+strings.TrimPrefix(words, "bin/")) {
+		t.Errorf("%s is no command:\n%s", words, help)
+	}
+	for _, flag := range regexp.MustCompile(`[ \[]--?[a-z][a-z-]*`).FindAllString(strings.TrimPrefix(line, words), -1) {
+		if !strings.Contains(help, " "+flag[1:]) {
+			t.Errorf("%s has no flag %s", words, flag)
+		}
+	}
 }

@@ -94,9 +94,7 @@ func QueryRows(t *testing.T, file, query string) [][]any {
 		// values.
 		for n := 0; decoder.More(); n++ {
 			token, err := decoder.Token()
-			if err != nil {
-				t.Fatal(err)
-			}
+			testenv.Must(t, err)
 			if n > 0 && n%2 == 0 {
 				rows[i] = append(rows[i], token)
 			}

@@ -1,19 +1,12 @@
 package clitest
 
 import (
-	"fmt"
-	"os"
-	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // Bystander is another client of a cluster, which shares no code with benchctl's driver. It
@@ -53,15 +46,6 @@ type SharedStore struct {
 	AtLeast int // the number of workloads that must run
 }
 
-// Deploy starts the cluster.
-func (s SharedStore) Deploy(t *testing.T) *drivertest.Deployment {
-	t.Helper()
-	drivertest.Needs(t, s.Driver)
-	testenv.Slow(t)
-	testenv.WithoutRace(t)
-	return drivertest.Deploy(t, s.Driver, s.Setup)
-}
-
 // Enter connects the bystander.
 func (s SharedStore) Enter(t *testing.T, endpoints []string) *Bystander {
 	t.Helper()
@@ -69,37 +53,6 @@ func (s SharedStore) Enter(t *testing.T, endpoints []string) *Bystander {
 	b.before = b.state()
 	b.ExpectUndisturbed(t) // proves that the checks work before benchctl runs
 	return b
-}
-
-// briefParams holds the parameter values that shorten a workload. The compaction interval is short
-// enough that a compaction would happen. With the short sessions of this test, the renewals of 1,000
-// live clients would overload a busy machine.
-var briefParams = map[string]string{
-	"duration": "100ms", "warmup": "30ms", "keys": "100", "tries": "2", "compaction": "10ms",
-	"instances": "20", "readers": "20", "clients": "30", "holders": "2",
-}
-
-// StartBriefly starts an experiment with short forms of the workloads.
-func (s SharedStore) StartBriefly(t *testing.T, endpoints []string, definitions ...*workload.Definition) *Process {
-	name, options := s.Info().Name, ""
-	if s.Session != "" {
-		options = name + ".session-timeout: " + s.Session
-	}
-	plan := &strings.Builder{}
-	fmt.Fprintf(plan, "name: all\nstores: [%s]\nthreads: 3\nsetups: [{endpoints: {%[1]s: ['%s']}, options: {%s}}]\nworkloads:\n",
-		name, strings.Join(endpoints, "', '"), options)
-	for _, d := range definitions {
-		var params []string
-		for _, p := range d.Params {
-			if value, ok := briefParams[p.Name]; ok {
-				params = append(params, p.Name+": "+value)
-			}
-		}
-		fmt.Fprintf(plan, "  - {workload: %s, params: {%s}}\n", d.Ref(), strings.Join(params, ", "))
-	}
-	dir := t.TempDir()
-	testenv.Must(t, os.WriteFile(filepath.Join(dir, "all.yaml"), []byte(plan.String()), 0o600))
-	return Start(t, filepath.Join(dir, "a.db"), "run", filepath.Join(dir, "all.yaml"), "--reuse-clusters", "--storage-limit", AmpleStorage)
 }
 
 // receive waits for the next event of a watch.

@@ -3,7 +3,6 @@ package clitest
 import (
 	"bytes"
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -87,8 +86,7 @@ func (s Shell) MustOnTerminal(t *testing.T, line string) string {
 // TextsOfChart returns the texts of an SVG file.
 func TextsOfChart(t *testing.T, file string) (texts []string) {
 	t.Helper()
-	svg, err := os.ReadFile(file)
-	testenv.Must(t, err)
+	svg := FileBytes(t, file)
 	for _, text := range slidetest.Texts(t, file, svg) {
 		texts = append(texts, text.Text)
 	}

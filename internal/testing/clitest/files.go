@@ -19,9 +19,7 @@ func FileBytes(t *testing.T, path string) []byte {
 // WriteFile writes a file, and ends the test if that fails.
 func WriteFile(b testing.TB, name, text string) {
 	b.Helper()
-	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-		b.Fatal(err)
-	}
+	testenv.Must(b, os.WriteFile(name, []byte(text), 0o600))
 }
 
 // DirOf returns a temporary directory that the given user owns and can access.
@@ -31,11 +29,7 @@ func DirOf(t *testing.T, id int) string {
 	if id == 0 {
 		return dir
 	}
-	if err := os.Chmod(filepath.Dir(dir), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Chown(dir, id, id); err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, os.Chmod(filepath.Dir(dir), 0o755))
+	testenv.Must(t, os.Chown(dir, id, id))
 	return dir
 }

@@ -1,7 +1,6 @@
 package clitest
 
 import (
-	"os"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -25,9 +24,5 @@ const (
 // DocPage returns the text of a page, whose path is relative to docs.
 func DocPage(t *testing.T, path string) string {
 	t.Helper()
-	text, err := os.ReadFile(testenv.Path("docs/" + path))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(text)
+	return string(FileBytes(t, testenv.Path("docs/"+path)))
 }

@@ -17,6 +17,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Process is a benchctl process, with its archive and its output.
@@ -58,9 +60,7 @@ func Prepared(t *testing.T, dir string, env []string, archive string, args ...st
 // Begin starts a prepared process, which is killed when the test ends.
 func (s *Process) Begin() {
 	s.T.Helper()
-	if err := s.Cmd.Start(); err != nil {
-		s.T.Fatal(err)
-	}
+	testenv.Must(s.T, s.Cmd.Start())
 	s.T.Cleanup(func() {
 		_ = s.Cmd.Process.Kill()
 		if s.T.Failed() && s.Cmd.ProcessState == nil { // the output may explain why the test timed out
@@ -134,9 +134,7 @@ func Eventually(t *testing.T, what string, ok func() bool) {
 func (s *Process) Is(condition string) bool {
 	s.T.Helper()
 	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(s.Archive)+"?mode=ro")
-	if err != nil {
-		s.T.Fatal(err)
-	}
+	testenv.Must(s.T, err)
 	defer db.Close()
 	var holds bool
 	err = db.QueryRow("select " + condition).Scan(&holds)
@@ -184,9 +182,7 @@ func Accepts(address string) bool {
 func Integer(t *testing.T, text string) int64 {
 	t.Helper()
 	n, err := strconv.ParseInt(strings.TrimSpace(text), 10, 64)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return n
 }
 
@@ -224,34 +220,6 @@ func (s *Process) Says(pattern string, code int, args ...string) {
 		s.T.Errorf("%v: exit code %d, want %d and %s:\n%s", args, got, code, pattern, out)
 	}
 }
-
-// ExpectResult checks that every run is complete, and has measured each of its phases.
-func (s *Process) ExpectResult() {
-	s.T.Helper()
-	s.Expect("select min(state = 'complete'), (select min(ops) > 0 from summaries where not warmup) from runs", "1,1")
-}
-
-// ExpectVerified checks that every kind of operation has succeeded, that every verification has
-// passed, that the archive is intact, and that no process or file is left.
-func (s *Process) ExpectVerified() {
-	s.T.Helper()
-	const failed = "select group_concat(distinct workload || ': ' || op || ' ' || errors) " +
-		"from runs join summaries on run_id = runs.id where not warmup and ops = 0"
-	if got := s.Ask(failed); got != "" {
-		s.T.Errorf("operations of which none succeeded: %s", got)
-	}
-	const unverified = "select group_concat(workload || ': ' || property || ' ' || result || ': ' || detail) " +
-		"from runs join verdicts on run_id = runs.id where result <> 'held'"
-	if got := s.Ask(unverified); got != "" {
-		s.T.Errorf("verdicts: %s", got)
-	}
-	s.ExpectSums()
-	s.Verify()
-	s.NoneLeft()
-}
-
-// Briefly holds the flags that shorten a run.
-const Briefly = " --duration 200ms --warmup 50ms"
 
 // As makes a command run as the given user.
 func As(id int, cmd *exec.Cmd) *exec.Cmd {

@@ -18,9 +18,7 @@ import (
 func Installed(t testing.TB) string {
 	t.Helper()
 	found, err := exec.LookPath("benchctl")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return filepath.Dir(found)
 }
 

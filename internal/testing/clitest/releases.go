@@ -21,8 +21,7 @@ func NightsShell(t *testing.T, name string) Shell {
 	s := HistoryShell(t)
 	testenv.Must(t, os.Rename(UnpackArchive(t, "nights/"+name+".db.gz"), filepath.Join(s.Dir, "benchctl.db")))
 	for _, file := range []string{"experiment.yaml", "nightly.yaml"} {
-		content, err := os.ReadFile(testenv.Fixture("nights/" + file))
-		testenv.Must(t, err)
+		content := FileBytes(t, testenv.Fixture("nights/"+file))
 		testenv.Must(t, os.WriteFile(filepath.Join(s.Dir, file), content, 0o600))
 	}
 	return s
@@ -90,20 +89,14 @@ func ReleasesSince(first string) []string {
 // ReleaseFile reads a file of a release.
 func ReleaseFile(t *testing.T, release, name string) []byte {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join(testenv.Path(CompatDir), release, name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return data
+	return FileBytes(t, filepath.Join(testenv.Path(CompatDir), release, name))
 }
 
 // ReleaseArchive copies the archive of a release to benchctl.db in a new directory.
 func ReleaseArchive(t *testing.T, release string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "benchctl.db")
-	if err := os.WriteFile(file, ReleaseFile(t, release, "archive.db"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, os.WriteFile(file, ReleaseFile(t, release, "archive.db"), 0o600))
 	return file
 }
 

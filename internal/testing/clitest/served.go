@@ -35,13 +35,9 @@ func Served(t testing.TB, file string) string {
 	_, a := cli.NewRoot(cmdenv.Environment{Stdout: t.Output(), Stderr: t.Output(), Getenv: func(string) string { return "" }})
 	a.ArchivePath = file
 	from, err := archive.OpenReadOnly(t.Context(), file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	shown, err := present.StartWebUI(t.Context(), a, from, "127.0.0.1:0", false)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	t.Cleanup(func() {
 		if err := shown.Wait(); err != nil { // the test's context has ended
 			t.Error(err)
@@ -57,9 +53,7 @@ func Served(t testing.TB, file string) string {
 func PageAt(t *testing.T, address string) string {
 	t.Helper()
 	response, err := http.Get(address)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	defer response.Body.Close()
 	body, err := io.ReadAll(response.Body)
 	if err != nil || response.StatusCode != http.StatusOK {

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
@@ -105,8 +106,6 @@ phases:
   - {name: warm-up, warmup: true, mix: {create: 1}, ops: 10}
   - {name: create, mix: {create: 1}, think: 20ms, `+end+`}
 `), 0o600)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return load
 }

@@ -3,7 +3,6 @@ package clitest
 import (
 	"bytes"
 	"encoding/json"
-	"image/png"
 	"maps"
 	"os"
 	"path/filepath"
@@ -99,23 +98,7 @@ func RunModelledSuite(t *testing.T, name string, stores map[string]StoreModel, f
 // Read returns the content of a file of the suite's report.
 func (a ModelledAnswer) Read(t *testing.T, file string) string {
 	t.Helper()
-	content, err := os.ReadFile(filepath.Join(a.dir, file))
-	testenv.Must(t, err)
-	return string(content)
-}
-
-// ExpectSlides checks that the slides were written, and that the page opens with them.
-func (a ModelledAnswer) ExpectSlides(t *testing.T, stems ...string) {
-	t.Helper()
-	for _, stem := range stems {
-		_, err := png.DecodeConfig(strings.NewReader(a.Read(t, stem+".png")))
-		testenv.Must(t, err)
-		ExpectMentions(t, a.Read(t, stem+".svg"), "alpha", "beta")
-	}
-	opening, _, _ := strings.Cut(a.Read(t, "index.html"), `<details id="appendix">`)
-	if shown := strings.Count(opening, "<figure>"); shown != len(stems) {
-		t.Errorf("the page opens with %d charts, want only the %d slides", shown, len(stems))
-	}
+	return string(FileBytes(t, filepath.Join(a.dir, file)))
 }
 
 // SizingOf returns the sizing in the JSON output of a process that has ended.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Blocks returns repeats of one experiment with two stores, on a machine that slows down
@@ -37,9 +38,7 @@ func Blocks(repeats int, factor float64, change ...func(*Record)) []Record {
 func DifferencesBy(t *testing.T, records []Record, keys ...string) []*difference.Differences {
 	t.Helper()
 	all, err := difference.By(Compare(t, records).Comparison, keys, "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	difference.Criteria{}.Judge(all)
 	return all
 }

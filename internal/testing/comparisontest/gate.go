@@ -8,21 +8,19 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // GateOf compares the stores, and applies a threshold to each workload of the records and to those in `moreRefs`.
 func GateOf(t *testing.T, records []Record, threshold string, moreRefs ...string) *gate.Gate {
 	t.Helper()
-	parsed, err := difference.ParseThreshold(threshold)
-	if err != nil {
-		t.Fatal(err)
-	}
+	parsed := Thresholds(t, threshold)
 	all, thresholds := DifferencesBy(t, records, "store"), map[string][]comparison.Threshold{}
 	for _, d := range all {
 		moreRefs = append(moreRefs, d.Ref)
 	}
 	for _, ref := range moreRefs {
-		thresholds[ref] = []comparison.Threshold{parsed}
+		thresholds[ref] = parsed
 	}
 	return gate.Of(difference.Criteria{ByWorkload: thresholds}, all)
 }
@@ -36,15 +34,9 @@ func CheckThresholds(all []*difference.Differences, thresholds []comparison.Thre
 // VerdictByStore returns the verdict of the threshold throughput<-10% on the stores of a comparison.
 func VerdictByStore(t *testing.T, c *concluded.Comparison) *verdict.Verdict {
 	t.Helper()
-	threshold, err := difference.ParseThreshold("throughput<-10%")
-	if err != nil {
-		t.Fatal(err)
-	}
-	criteria := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
+	criteria := difference.Criteria{Thresholds: Thresholds(t, "throughput<-10%")}
 	all, err := criteria.Split(c.Comparison, []string{"store"}, "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return verdict.Judgement{Comparison: c.Comparison, Differences: all, Gate: gate.Of(criteria, all)}.Verdict()
 }
 
@@ -53,9 +45,7 @@ func Thresholds(t *testing.T, texts ...string) (all []comparison.Threshold) {
 	t.Helper()
 	for _, text := range texts {
 		threshold, err := difference.ParseThreshold(text)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testenv.Must(t, err)
 		all = append(all, threshold)
 	}
 	return all

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Nightly generates an archive with one experiment per night.
@@ -72,17 +73,9 @@ func (n Nightly) History(t *testing.T, thresholds ...string) *historygate.Histor
 // HistoryOf returns the history of some runs, judged by the criteria and by further thresholds.
 func HistoryOf(t *testing.T, m comparison.Measured, c difference.Criteria, thresholds ...string) *historygate.History {
 	t.Helper()
-	for _, text := range thresholds {
-		threshold, err := difference.ParseThreshold(text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		c.Thresholds = append(c.Thresholds, threshold)
-	}
+	c.Thresholds = append(c.Thresholds, Thresholds(t, thresholds...)...)
 	h, err := historygate.OfMeasured(c, m, "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return h
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -102,9 +103,7 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 			made.Environment = environment(m.Environments, r)
 			if r.Definition != "" {
 				d, err := workload.Parse(r.Workload, []byte(r.Definition))
-				if err != nil {
-					t.Fatal(err)
-				}
+				testenv.Must(t, err)
 				m.Definitions[made.WorkloadSHA256] = d
 			}
 			m.Runs = append(m.Runs, made)
@@ -149,18 +148,14 @@ func run(t testing.TB, r Record) record.Run {
 	t.Helper()
 	setup, err := json.Marshal(driver.Setup{Nodes: r.Nodes, Timeout: r.Timeout, Paired: r.Paired, Disk: r.Disk, Fsync: r.Fsync, Distance: r.Distance,
 		Reads: r.Reads, Options: r.Options, Without: r.Without, Hosts: r.Hosts, Endpoints: r.Endpoints, External: len(r.Endpoints) > 0})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	guarantees, err := json.Marshal(driver.Guarantees{
 		SharedConnections: driver.Setup{Options: r.Options}.Int(driver.OptionConnections),
 
 		Durability: cmp.Or(r.Durability, driver.DurableFsync), HeldBy: cmp.Or(r.HeldBy, driver.Majority), Window: r.Window,
 		Reads: cmp.Or(r.Promised, r.Reads, driver.Linearizable), Connections: r.Connections, Notes: r.Notes, FailureDetection: r.FailureDetection,
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	if r.State == "" {
 		r.State = record.Complete
 	}
@@ -190,9 +185,7 @@ func run(t testing.TB, r Record) record.Run {
 func Compare(t testing.TB, records []Record) *concluded.Comparison {
 	t.Helper()
 	c, err := concluded.OfRead(reader.Of(Measured(t, records)))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return c
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -37,9 +38,7 @@ func ShapeOf(seed int) Shape {
 func ShippedRecords(t testing.TB, d *workload.Definition, shape Shape, seed int) (records []Record) {
 	t.Helper()
 	l, params, err := d.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	random := rand.New(rand.NewPCG(uint64(seed), 1))
 	run := Record{Experiment: 1, Nodes: 3, Threads: threads, Connections: 1, Workload: d.Name, Params: params, Definition: string(d.Text())}
 	for run.Repeat = range shape.Repeats {

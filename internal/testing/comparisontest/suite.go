@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // SuiteSetups are the nodes and threads of compare-stores. The last is the main setup.
@@ -55,9 +56,7 @@ func SuiteWorkload(t *testing.T, records []Record, rounds int) *concluded.Worklo
 	}
 	RepeatUntilHeadline(&m, time.Duration(rounds)*RoundTakes, 10)
 	c, err := concluded.OfRead(reader.Of(m))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return c.Workloads[0]
 }
 

@@ -56,9 +56,7 @@ func (r *Repo) Git(args ...string) string {
 func (r *Repo) Commit(subject string, files map[string]string) string {
 	r.t.Helper()
 	for name, content := range files {
-		if err := os.WriteFile(filepath.Join(r.Dir, name), []byte(content), 0o644); err != nil {
-			r.t.Fatal(err)
-		}
+		testenv.Must(r.t, os.WriteFile(filepath.Join(r.Dir, name), []byte(content), 0o644))
 	}
 	r.Git("add", "--all")
 	r.Git("commit", "--quiet", "--allow-empty", "--message", subject)

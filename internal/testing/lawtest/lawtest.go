@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // given holds the names of the flags on the command line.
@@ -28,9 +30,7 @@ func Check(t *testing.T, inputs int, law func(*rapid.T)) {
 		if given()[name] {
 			continue
 		}
-		if err := flag.Set(name, value); err != nil {
-			t.Fatal(err)
-		}
+		testenv.Must(t, flag.Set(name, value))
 	}
 	rapid.Check(t, law)
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -80,7 +79,7 @@ func writeOriginals(ctx context.Context, path string, rng *rand.Rand) (originals
 		return nil, err
 	}
 	for load, l := range loads {
-		definition, err := shipped(l.name)
+		definition, err := workloads.Find(l.name)
 		if err != nil {
 			return nil, err
 		}
@@ -121,19 +120,6 @@ func writeOriginals(ctx context.Context, path string, rng *rand.Rand) (originals
 		}
 	}
 	return originals, nil
-}
-
-func shipped(name string) (*workload.Definition, error) {
-	all, err := workloads.All()
-	if err != nil {
-		return nil, err
-	}
-	for _, d := range all {
-		if d.Name == name {
-			return d, nil
-		}
-	}
-	return nil, fmt.Errorf("benchctl ships no workload %s", name)
 }
 
 func writeOriginal(ctx context.Context, into *archive.Archive, rng *rand.Rand, r record.Run, s store, stages []stage) (int64, error) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -15,9 +16,7 @@ import (
 func Spec(t *testing.T) experiment.Spec {
 	t.Helper()
 	d, err := workloads.Find("create-set-delete@1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	s := experiment.Defaults()
 	s.Workloads = []experiment.Workload{{Definition: d, Params: map[string][]string{"size": {"1", "2"}}}}
 	s.Stores = []string{"a", "b"}
@@ -39,11 +38,7 @@ func Plan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	s.DataDir = "/data"
 	s.Timeout = time.Second
 	change(&s)
-	plan, err := experiment.NewPlan(s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return plan
+	return PlanOf(t, s)
 }
 
 // Repeated returns a change that sets the number of repeats.
@@ -54,9 +49,7 @@ func Paired(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	t.Helper()
 	definition, err := workload.Parse("w.yaml", []byte(`{name: w, version: 1, summary: s, source: s, keys: {space: thread}, values: {size: 1},
   phases: [{name: warm, warmup: true, mix: {create: 1}, for: 1s}, {name: create, mix: {create: 1}, for: 260ms}]}`))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return Plan(t, func(s *experiment.Spec) {
 		s.Paired = true
 		s.Stores = []string{"a", "b"}
@@ -95,9 +88,7 @@ func WithFaults(t *testing.T, faults string) *workload.Definition {
 	t.Helper()
 	d, err := workload.Parse("w.yaml", []byte("name: w\nversion: 1\nsummary: s\nsource: t\nkeys: {space: thread}\nvalues: {size: 1}\nphases:\n"+
 		"  - {name: bad, mix: {set: 1}, for: 10s, faults: ["+faults+"]}\n  - {name: good, mix: {set: 1}, for: 1s}\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return d
 }
 
@@ -105,9 +96,7 @@ func WithFaults(t *testing.T, faults string) *workload.Definition {
 func CacheSizing(t *testing.T, params string) experiment.Spec {
 	t.Helper()
 	d, err := workloads.Find("cache-directory@2")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	spec := experiment.Defaults()
 	spec.Stores = []string{"etcd"}
 	spec.Sizing = []float64{1, 4}
@@ -124,8 +113,6 @@ func CacheSizing(t *testing.T, params string) experiment.Spec {
 func PlanOf(t *testing.T, spec experiment.Spec) *experiment.Plan {
 	t.Helper()
 	plan, err := experiment.NewPlan(spec)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return plan
 }

@@ -27,7 +27,8 @@ func (t Text) overlaps(other Text) bool {
 }
 
 var (
-	notANumber = regexp.MustCompile(`\bp\d+(\.\d+)?\b|\d+\.\d+\.\d+|[A-Za-z][\w/-]*\d[\w/-]*`) // percentiles, versions and names
+	// Percentiles, versions and names are no results. A version with two parts counts only after a name in parentheses.
+	notANumber = regexp.MustCompile(`\bp\d+(\.\d+)?\b|\d+\.\d+\.\d+|\([A-Za-z][\w-]* \d+\.\d+\)|[A-Za-z][\w/-]*\d[\w/-]*`)
 	number     = regexp.MustCompile(`\d[\d,.]*`)
 	jargon     = regexp.MustCompile(`(?i)no clear leader|\bmembers\b|nats-server|NaN|\bInf\b|…(?:$|[^)])`) // "…)" ends a hash
 )

@@ -82,9 +82,9 @@ func Mount(b *testing.B) string {
 func serveImage(b *testing.B) (file *image, path string) {
 	b.Helper()
 	fd, err := unix.MemfdCreate("image", unix.MFD_CLOEXEC)
-	check(b, err)
-	b.Cleanup(func() { check(b, unix.Close(fd)) })
-	check(b, unix.Ftruncate(fd, size))
+	testenv.Must(b, err)
+	b.Cleanup(func() { testenv.Must(b, unix.Close(fd)) })
+	testenv.Must(b, unix.Ftruncate(fd, size))
 	file = &image{fd: fd}
 
 	before := runtime.GOMAXPROCS(32) // sleeping writes must not hold up others
@@ -98,8 +98,8 @@ func serveImage(b *testing.B) (file *image, path string) {
 			root.AddChild("image", root.NewPersistentInode(ctx, file, fs.StableAttr{}), false)
 		},
 	})
-	check(b, err)
-	b.Cleanup(func() { check(b, server.Unmount()) })
+	testenv.Must(b, err)
+	b.Cleanup(func() { testenv.Must(b, server.Unmount()) })
 	return file, filepath.Join(dir, "image")
 }
 
@@ -125,7 +125,7 @@ func runFio(b *testing.B, dir string) time.Duration {
 			}
 		}
 	}
-	check(b, json.Unmarshal(output(b, "fio", "--name=probe", "--directory="+dir, "--rw=write", "--ioengine=sync", "--fdatasync=1",
+	testenv.Must(b, json.Unmarshal(output(b, "fio", "--name=probe", "--directory="+dir, "--rw=write", "--ioengine=sync", "--fdatasync=1",
 		"--bs=2300", "--size=460000", "--unlink=1", "--output-format=json"), &report))
 	return time.Duration(report.Jobs[0].Sync.Latency.Mean).Round(time.Microsecond)
 }
@@ -140,11 +140,4 @@ func output(b *testing.B, program string, args ...string) []byte {
 		b.Fatalf("%s: %v: %s", cmd, err, &stderr)
 	}
 	return out
-}
-
-func check(b *testing.B, err error) {
-	b.Helper()
-	if err != nil {
-		b.Fatal(err)
-	}
 }

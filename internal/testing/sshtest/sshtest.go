@@ -66,9 +66,7 @@ func On(t testing.TB, hosts []*network.Host) []*Server {
 		}}
 	}
 	stays, err := hosts[last].Start(context.Background(), network.Command{Args: []string{"sleep", "infinity"}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	return servers(t, places, fmt.Sprintf("nsenter -n/proc/%d/ns/net ", stays.ID))
 }
 
@@ -92,28 +90,18 @@ func servers(t testing.TB, places []place, from string) []*Server {
 	t.Helper()
 	sshd := testenv.NeedProgram(t, testenv.SSH, "/usr/sbin/sshd")
 	ssh, err := exec.LookPath("ssh")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	if os.Getuid() == 0 { // normally created when the sshd service starts
-		if err := os.MkdirAll("/run/sshd", 0o755); err != nil {
-			t.Fatal(err)
-		}
+		testenv.Must(t, os.MkdirAll("/run/sshd", 0o755))
 	}
 	me, err := user.Current()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	dir, cache := t.TempDir(), t.TempDir()
 	hostKey, userKey := key(t, dir, "host"), key(t, dir, "user")
 	public, err := os.ReadFile(hostKey + ".pub")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	accepted, err := os.ReadFile(userKey + ".pub")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	authorized := filepath.Join(dir, "authorized")
 	write(t, authorized, string(accepted), 0o600)
 	var servers []*Server
@@ -154,9 +142,7 @@ func (s *Server) start(t testing.TB, at place, sshd, config string) {
 	path, log := filepath.Join(dir, "sshd_config"), filepath.Join(dir, "log")
 	write(t, path, config, 0o600)
 	says, err := os.Create(log)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	defer says.Close()
 	if s.kill, s.ended, err = at.start([]string{sshd, "-D", "-e", "-f", path}, says); err != nil {
 		t.Fatal(err)
@@ -164,9 +150,7 @@ func (s *Server) start(t testing.TB, at place, sshd, config string) {
 	t.Cleanup(s.End)
 	for late := time.Now().Add(time.Minute); ; time.Sleep(5 * time.Millisecond) {
 		said, err := os.ReadFile(log)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testenv.Must(t, err)
 		if strings.Contains(string(said), "Server listening on ") {
 			return
 		}
@@ -192,9 +176,7 @@ func (s *Server) End() {
 func (s *Server) Left(t testing.TB) (names []string) {
 	t.Helper()
 	entries, err := os.ReadDir(s.Temp)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	for _, entry := range entries {
 		names = append(names, entry.Name())
 	}
@@ -213,19 +195,13 @@ func key(t testing.TB, dir, name string) string {
 func free(t testing.TB, address string) int {
 	t.Helper()
 	l, err := net.Listen("tcp", address+":0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, err)
 	defer l.Close()
 	return l.Addr().(*net.TCPAddr).Port
 }
 
 func write(t testing.TB, path, content string, mode os.FileMode) {
 	t.Helper()
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, []byte(content), mode); err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, os.MkdirAll(filepath.Dir(path), 0o700))
+	testenv.Must(t, os.WriteFile(path, []byte(content), mode))
 }

@@ -47,7 +47,7 @@ func (s *faultyStore) Session(ctx context.Context, thread int) (driver.Session, 
 	if err != nil {
 		return nil, err
 	}
-	session := &FaultySession{Session: opened, store: s, thread: thread}
+	session := &FaultySession{Session: opened, store: s}
 	session.create = opened.Create
 	session.set = opened.Set
 	session.get = opened.Get
@@ -60,9 +60,8 @@ func (s *faultyStore) Session(ctx context.Context, thread int) (driver.Session, 
 // FaultySession has replaceable operations, for planting bugs.
 type FaultySession struct {
 	driver.Session
-	store  *faultyStore
-	thread int
-	calls  int
+	store *faultyStore
+	calls int
 
 	create, set func(ctx context.Context, key, value []byte) error
 	get         func(ctx context.Context, key []byte) ([]byte, error)

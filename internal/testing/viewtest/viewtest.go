@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -49,9 +50,7 @@ func Measured(repeats int, sides ...Side) []comparisontest.Record {
 func Printed(t *testing.T, write func(io.Writer) error) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := write(&b); err != nil {
-		t.Fatal(err)
-	}
+	testenv.Must(t, write(&b))
 	if !utf8.Valid(b.Bytes()) || bytes.ContainsFunc(b.Bytes(), format.Steers) {
 		t.Errorf("the output has invalid UTF-8 or control characters:\n%q", b.String())
 	}
