@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync/atomic"
 
@@ -29,17 +28,11 @@ func (m *meeting) lastRoundDone(round int64, over bool) bool {
 // end ends a phase early. At a barrier all threads first agree on a last round, because a
 // thread that stopped immediately would leave the others waiting.
 func (m *meeting) end(p load.Phase, stop *atomic.Bool) {
-	if meets(p) {
+	if p.HasBarrier() {
 		m.ending.Store(true)
 		return
 	}
 	stop.Store(true)
-}
-
-// meets reports whether the threads of a phase wait for each other in every
-// operation.
-func meets(p load.Phase) bool {
-	return slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Target() == sample.TargetBarrier })
 }
 
 var errBrokenBarrier = driver.Classed(sample.Unavailable, errors.New("another thread has given up this barrier"))

@@ -26,7 +26,7 @@ type phaseLoop struct {
 func (e *engine) newLoop(w *worker, index int, phase load.Phase, stop *atomic.Bool) *phaseLoop {
 	own, present := phase.Of(w.group.Name)
 	thread, threads := w.thread-w.group.First, w.group.Threads
-	limits := bounds{ops: own.OpsOf(thread, threads), fill: own.Fill, meets: meets(own), think: own.Think, quantum: quantum(own, threads), stop: stop}
+	limits := bounds{ops: own.OpsOf(thread, threads), fill: own.Fill, meets: own.HasBarrier(), think: own.Think, quantum: quantum(own, threads), stop: stop}
 	l := &phaseLoop{bounds: limits}
 	l.begins, l.ends, l.active = own.Activity(thread, threads)
 	present = present && (own.TotalOps == 0 || l.ops > 0)

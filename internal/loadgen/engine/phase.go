@@ -162,6 +162,18 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 // empty. The returned function stops the reports.
 func (e *engine) progress(phase int) (stop func()) {
 	ops, failed := e.counts()
+	return reportPeriodically(func() {
+		if !e.outbox.idle() {
+			return
+		}
+		nowOps, nowFailed := e.counts()
+		// If this fails, the encoder gets the same error and reports it.
+		_ = e.outbox.Put(protocol.Progress(phase, e.now(), nowOps-ops, nowFailed-failed))
+	})
+}
+
+// reportPeriodically calls `report` every [progressEvery]. The returned function waits until the calls have ended.
+func reportPeriodically(report func()) (stop func()) {
 	done, ended := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -172,13 +184,8 @@ func (e *engine) progress(phase int) (stop func()) {
 			case <-done:
 				return
 			case <-tick.C:
+				report()
 			}
-			if !e.outbox.idle() {
-				continue
-			}
-			nowOps, nowFailed := e.counts()
-			// If this fails, the encoder gets the same error and reports it.
-			_ = e.outbox.Put(protocol.Progress(phase, e.now(), nowOps-ops, nowFailed-failed))
 		}
 	}()
 	return func() { close(done); <-ended }

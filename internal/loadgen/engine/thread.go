@@ -77,7 +77,6 @@ type abilities struct {
 	transactor          driver.Transactor
 	awaiter             driver.Awaiter
 	watcher             driver.Watcher
-	abandoner           driver.Abandoner
 	locker              driver.Locker
 	elector             driver.Elector
 	ranger              driver.RangeReader
@@ -96,7 +95,6 @@ func abilitiesOf(s driver.Session) (a abilities) {
 	a.transactor, _ = s.(driver.Transactor)
 	a.awaiter, _ = s.(driver.Awaiter)
 	a.watcher, _ = s.(driver.Watcher)
-	a.abandoner, _ = s.(driver.Abandoner)
 	a.locker, _ = s.(driver.Locker)
 	a.elector, _ = s.(driver.Elector)
 	a.ranger, _ = s.(driver.RangeReader)

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // The properties that are checked after a phase.
@@ -105,24 +106,13 @@ func (v *verifier) checkHistory(ctx context.Context, index int, phase load.Phase
 // heartbeat sends Progress for as long as the read-back advances, because benchctl treats
 // a silent plugin as hung. If the driver really hangs, the heartbeat stops.
 func (v *verifier) heartbeat(phase int) (stop func()) {
-	done, ended := make(chan struct{}), make(chan struct{})
-	go func() {
-		defer close(ended)
-		tick := time.NewTicker(progressEvery)
-		defer tick.Stop()
-		for seen := v.work.Load(); ; {
-			select {
-			case <-done:
-				return
-			case <-tick.C:
-			}
-			if now := v.work.Load(); now != seen && v.outbox.idle() {
-				seen = now
-				_ = v.outbox.Put(protocol.Progress(phase, time.Since(v.zero), 0, 0)) // sending the verdict reports the same error
-			}
+	seen := v.work.Load()
+	return reportPeriodically(func() {
+		if now := v.work.Load(); now != seen && v.outbox.idle() {
+			seen = now
+			_ = v.outbox.Put(protocol.Progress(phase, time.Since(v.zero), 0, 0)) // sending the verdict reports the same error
 		}
-	}()
-	return func() { close(done); <-ended }
+	})
 }
 
 // unfilled counts the shared keys that are not known to have been created.
@@ -146,11 +136,7 @@ func (v *verifier) sharedKeys() (n int) {
 
 // journals returns the journals of all threads of the run, by thread number.
 func (v *verifier) journals() []*journal.Journal {
-	var all []*journal.Journal
-	for _, m := range v.memories() {
-		all = append(all, m.journal)
-	}
-	return all
+	return moreslices.Map(v.memories(), func(m *memory) *journal.Journal { return m.journal })
 }
 
 // whyIncomplete returns why the journals do not describe every key.

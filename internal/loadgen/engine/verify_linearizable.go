@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/verify/ophistory"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Bounds of the histories that are checked for linearizability.
@@ -91,10 +92,7 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 		verdict.Detail = "leased keys may have expired: raise `ttl` above the run's duration"
 		return verdict
 	}
-	var recorders []*ophistory.Recorder
-	for _, m := range v.memories() {
-		recorders = append(recorders, m.history)
-	}
+	recorders := moreslices.Map(v.memories(), func(m *memory) *ophistory.Recorder { return m.history })
 	found := ophistory.Check(ctx, recorders, historyWithin)
 	verdict.Checked = int64(found.Operations)
 	verdict.Detail = found.Detail

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/verify/freshness"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -84,10 +85,7 @@ func (w *worker) noteFreshness(op sample.Op, status sample.Status, start, end ti
 // checkFreshness reports the stale reads of a phase. They fail verification if the driver declares
 // linearizable reads.
 func (v *verifier) checkFreshness(index int) error {
-	var recorders []*freshness.Recorder
-	for _, m := range v.memories() {
-		recorders = append(recorders, m.freshness)
-	}
+	recorders := moreslices.Map(v.memories(), func(m *memory) *freshness.Recorder { return m.freshness })
 	if slices.Contains(recorders, nil) {
 		return v.outbox.Put(protocol.Freshness(index, protocol.FreshnessReport{Unmeasured: "a load generator has an older build of the plugin"}))
 	}

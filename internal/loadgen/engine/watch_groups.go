@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // audience is the state that the watchers of one group have in common.
@@ -43,13 +44,8 @@ func (e *engine) audiences() []*audience {
 }
 
 // watchersOf returns the local watchers that take part in a phase.
-func (e *engine) watchersOf(phase load.Phase) (watchers []*watcher) {
-	for _, w := range e.watchers {
-		if w.takesPartIn(phase) {
-			watchers = append(watchers, w)
-		}
-	}
-	return watchers
+func (e *engine) watchersOf(phase load.Phase) []*watcher {
+	return moreslices.Filter(e.watchers, func(w *watcher) bool { return w.takesPartIn(phase) })
 }
 
 func (w *watcher) takesPartIn(phase load.Phase) bool {

@@ -83,12 +83,6 @@ func Observation(sessionTimeout, timeout time.Duration) time.Duration {
 	return min(max(sessionTimeout, 2*timeout)+expirySlack, LongestObservation)
 }
 
-// Observe waits until the clients have recovered or their [Observation] is over, and reports on them. It does
-// not wait if the store is still down. `present` is [Probe.Present].
-func (l *Library) Observe(ctx context.Context, r LibraryRequest, present presence) (LibraryReport, error) {
-	return l.observeAfter(ctx, r, time.Now().Add(-r.Since), present)
-}
-
 func (l *Library) observeAfter(ctx context.Context, r LibraryRequest, failed time.Time, present presence) (LibraryReport, error) {
 	report, err := l.observe(ctx, r, failed, 0, present)
 	report.LeaderAccepted = l.leaderAccepts.Load()

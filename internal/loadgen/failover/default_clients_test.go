@@ -107,7 +107,8 @@ func TestLibraryClientsAreObservedUntilTheirFateIsKnown(t *testing.T) {
 					stuck := strings.HasSuffix(key, "-0") || strings.HasSuffix(key, "-5")
 					return !stuck || time.Since(p.failed) < outage+c.session, nil
 				}
-				got, err := l.Observe(t.Context(), LibraryRequest{Since: outage, Outage: outage, StoreBack: !c.storeDown}, present)
+				all := &Libraries{Library: l}
+				got, err := all.Observe(t.Context(), LibraryRequest{Since: outage, Outage: outage, StoreBack: !c.storeDown}, present)
 				observed := time.Since(p.failed)
 				l.Close()
 				lost := unknown
@@ -137,7 +138,8 @@ func observePlanted(t *testing.T, p *plantedLibrary, timeout time.Duration) (rep
 		}
 		defer l.Close()
 		time.Sleep(time.Until(p.failed.Add(outage)))
-		report, err = l.Observe(t.Context(), LibraryRequest{Since: outage, Outage: outage, StoreBack: true}, nil)
+		all := &Libraries{Library: l}
+		report, err = all.Observe(t.Context(), LibraryRequest{Since: outage, Outage: outage, StoreBack: true}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

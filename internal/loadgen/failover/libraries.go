@@ -101,7 +101,8 @@ func (l *Libraries) delay(r LibraryRequest) time.Duration {
 	return max(time.Since(l.runStart)-r.RunTime, 0) // if it is negative, the opening request was the late one
 }
 
-// Observe is like [Library.Observe], and observes the adapters' groups concurrently.
+// Observe waits until the clients have recovered or their [Observation] is over, and reports on them. It does
+// not wait if the store is still down. It observes the adapters' groups concurrently. `present` is [Probe.Present].
 func (l *Libraries) Observe(ctx context.Context, r LibraryRequest, present presence) (LibraryReport, error) {
 	failed := time.Now().Add(-r.Since - l.delay(r))
 	measured := make([]LibraryReport, len(l.adapters))

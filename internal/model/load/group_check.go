@@ -57,12 +57,11 @@ func (l *Load) group(name string) int {
 // BreachIn validates what the group does in a phase, and returns the first error, or nil.
 func (g Group) BreachIn(p Phase) *Breach {
 	own, _ := p.Of(g.Name)
-	barrier := slices.ContainsFunc(own.Mix, func(s Share) bool { return s.Op.Target() == sample.TargetBarrier })
 	return cmp.Or(
 		rule(own.Until == nil && own.Groups == nil, "until", "a group cannot search for a rate: sweep its `rate` with a parameter"),
 		rule(p.TotalOps == 0, "total-ops", "a phase with groups cannot have `total-ops`: use `ops`"),
 		rule(p.TimeLimit == 0, "time-limit", "a phase with groups cannot have `time-limit`: use `for`"),
-		rule(!barrier, "mix", "a barrier waits for all threads of the run, so a group cannot use it"),
+		rule(!own.HasBarrier(), "mix", "a barrier waits for all threads of the run, so a group cannot use it"),
 		own.validatePool(g.Pooled),
 		own.Breach(&Load{Keys: g.Keys, Values: g.Values}),
 	)

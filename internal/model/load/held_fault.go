@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"time"
-
-	"github.com/benchctl/benchctl/core/sample"
 )
 
 // FailoverLimit is how long benchctl waits for a store to fail over, unless the user asks for more.
@@ -44,11 +42,10 @@ func (f PlannedFault) validateHeld(p Phase) *Breach {
 		return nil
 	}
 	const subject = "a fault that lasts until the failover"
-	barrier := slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Target() == sample.TargetBarrier })
 	return cmp.Or(
 		rule(f.Every == 0, "for", "%s cannot repeat: use `at`, or give it a duration", subject),
 		rule(f.To != ToMajority && f.To != ToAll, "for", "%s must spare a majority: target fewer nodes, or give it a duration", subject),
-		rule(p.RateTo == 0 && p.ActiveTo == 0 && !barrier, "for",
+		rule(p.RateTo == 0 && p.ActiveTo == 0 && !p.HasBarrier(), "for",
 			"%s prolongs its phase, which a ramp or a barrier does not allow: give it a duration", subject),
 	)
 }

@@ -57,6 +57,11 @@ func (p Phase) Transacts() bool {
 	return slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Several() })
 }
 
+// HasBarrier reports whether the threads of the phase wait for each other in every operation.
+func (p Phase) HasBarrier() bool {
+	return slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Target() == sample.TargetBarrier })
+}
+
 // Has reports whether the phase's mix has any of the operations.
 func (p Phase) Has(ops ...sample.Op) bool {
 	return slices.ContainsFunc(p.Mix, func(s Share) bool { return slices.Contains(ops, s.Op) })

@@ -3,20 +3,17 @@ package load
 import (
 	"cmp"
 	"slices"
-
-	"github.com/benchctl/benchctl/core/sample"
 )
 
 // counted reports whether the phase ends after a number of operations.
 func (p Phase) counted() bool { return p.Ops != 0 || p.TotalOps != 0 }
 
 func (p Phase) validateCount() *Breach {
-	barrier := slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Target() == sample.TargetBarrier })
 	return cmp.Or(
 		within("total-ops", p.TotalOps, Limits.Ops),
 		rule(p.TimeLimit == 0 || p.TimeLimit > 0 && p.counted(), "time-limit", "`time-limit` needs a duration above 0, and `ops` or `total-ops`"),
 		rule(p.TotalOps == 0 || p.Active == 0, "active", "`total-ops` is divided among all threads: remove `active`, or use `ops`"),
-		rule(p.TotalOps == 0 && p.TimeLimit == 0 || !barrier, "mix", "all threads enter a barrier equally often: use `ops` or `for` alone"),
+		rule(p.TotalOps == 0 && p.TimeLimit == 0 || !p.HasBarrier(), "mix", "all threads enter a barrier equally often: use `ops` or `for` alone"),
 	)
 }
 

@@ -63,50 +63,30 @@ var Features = []Feature{
 // Features returns the features that the load uses. It omits FeatureFailover, FeaturePools and
 // FeatureNativeLocks, which every supported plugin must implement.
 func (l *Load) Features() (used []Feature) {
-	if len(l.Groups) > 0 {
-		used = append(used, FeatureGroups)
+	uses := []struct {
+		feature Feature
+		isUsed  bool
+	}{
+		{FeatureGroups, len(l.Groups) > 0},
+		{FeatureKeyLength, slices.ContainsFunc(l.Each(), func(own *Load) bool { return own.Keys.Length > 0 })},
+		{FeatureInFlight, l.SharesSessions()},
+		{FeatureConnection, len(l.Connections()) > 0},
+		{FeatureCompactEvery, l.Compacts()},
+		{FeatureProductionOps, l.Versioned() || l.has(sample.OpRange, sample.OpMulti)},
+		{FeatureTimeLimit, slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.TimeLimit > 0 })},
+		{FeatureHold, slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.LongestHold() > 0 })},
+		{FeatureTakeover, slices.ContainsFunc(l.Ops(), sample.Op.TakesOver)},
+		{FeatureAutoThreads, l.Pool > 0},
+		{FeatureLiveClients, l.LiveClients() > 0},
+		{FeatureBulk, l.Bulk()},
+		{FeatureUntilRecovered, slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.UntilRecovered > 0 && !p.Failover })},
+		{FeatureStrictRateSearch, slices.ContainsFunc(l.Phases, Phase.Searches)},
+		{FeatureFullSpeed, l.FullSpeed != nil},
 	}
-	if slices.ContainsFunc(l.Each(), func(own *Load) bool { return own.Keys.Length > 0 }) {
-		used = append(used, FeatureKeyLength)
-	}
-	if l.SharesSessions() {
-		used = append(used, FeatureInFlight)
-	}
-	if len(l.Connections()) > 0 {
-		used = append(used, FeatureConnection)
-	}
-	if l.Compacts() {
-		used = append(used, FeatureCompactEvery)
-	}
-	if l.Versioned() || l.has(sample.OpRange, sample.OpMulti) {
-		used = append(used, FeatureProductionOps)
-	}
-	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.TimeLimit > 0 }) {
-		used = append(used, FeatureTimeLimit)
-	}
-	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.LongestHold() > 0 }) {
-		used = append(used, FeatureHold)
-	}
-	if slices.ContainsFunc(l.Ops(), sample.Op.TakesOver) {
-		used = append(used, FeatureTakeover)
-	}
-	if l.Pool > 0 {
-		used = append(used, FeatureAutoThreads)
-	}
-	if l.LiveClients() > 0 {
-		used = append(used, FeatureLiveClients)
-	}
-	if l.Bulk() {
-		used = append(used, FeatureBulk)
-	}
-	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.UntilRecovered > 0 && !p.Failover }) {
-		used = append(used, FeatureUntilRecovered)
-	}
-	if slices.ContainsFunc(l.Phases, Phase.Searches) {
-		used = append(used, FeatureStrictRateSearch)
-	}
-	if l.FullSpeed != nil {
-		used = append(used, FeatureFullSpeed)
+	for _, use := range uses {
+		if use.isUsed {
+			used = append(used, use.feature)
+		}
 	}
 	return used
 }

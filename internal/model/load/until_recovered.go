@@ -2,10 +2,7 @@ package load
 
 import (
 	"cmp"
-	"slices"
 	"time"
-
-	"github.com/benchctl/benchctl/core/sample"
 )
 
 // Longest returns the maximum duration of a phase, or 0 if it has no time limit.
@@ -16,13 +13,12 @@ func (p Phase) validateUntilRecovered() *Breach {
 		return nil
 	}
 	const field = "until-recovered"
-	barrier := slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Target() == sample.TargetBarrier })
 	return cmp.Or(
 		rule(p.For > 0 || !p.HoldsFault(), "faults", "a fault that lasts until the failover needs a phase with a duration (`for`)"),
 		rule(p.For > 0 && (p.Faulty || len(p.Faults) > 0), field, "`until-recovered` needs `for` and `faults`"),
 		rule(p.UntilRecovered >= p.For, field,
 			"until-recovered: %v is the phase's longest duration, so it must be at least `for` (%v)", p.UntilRecovered, p.For),
 		rule(p.RateTo == 0 && p.ActiveTo == 0, field, "a ramp needs a fixed duration: remove `until-recovered` or the ramp"),
-		rule(!barrier, field, "all threads enter a barrier equally often: remove `until-recovered`"),
+		rule(!p.HasBarrier(), field, "all threads enter a barrier equally often: remove `until-recovered`"),
 	)
 }
