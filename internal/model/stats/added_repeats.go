@@ -47,7 +47,7 @@ func (s Sizes) falsePositives(paired bool, level float64) float64 {
 	}
 	rate := level
 	switch {
-	case n < 1, paired && n < fewestPaired:
+	case n < 1, paired && n < FewestPaired:
 		rate = 0
 	case paired && n < fewestRanked:
 		rate = studentP(student(float64(pairedFreedom(n)), 1-level/2), n-1)

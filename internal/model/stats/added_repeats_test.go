@@ -56,7 +56,7 @@ func TestFalseVerdictsOfRepeatedExtensions(t *testing.T) {
 				p, count := 1.0, float64(n)
 				if n >= fewestRanked {
 					p = ranked[n](int(rankSum))
-				} else if n >= fewestPaired {
+				} else if n >= FewestPaired {
 					p = studentP(sum/math.Sqrt(count*(squares-sum*sum/count)/(count-1)), pairedFreedom(n))
 				}
 				wrong, naive = wrong || p <= levels[look], naive || p <= alpha

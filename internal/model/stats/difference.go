@@ -63,7 +63,7 @@ func CompareAt(a, b []Value, level float64) Difference {
 	switch n := len(shifts); {
 	case n >= fewestRanked:
 		return s.paired(shifts, level)
-	case n >= fewestPaired, n > 0 && n == max(len(a), len(b)): // too few for either test, so Needed counts blocks
+	case n >= FewestPaired, n > 0 && n == max(len(a), len(b)): // too few for either test, so Needed counts blocks
 		slices.Sort(shifts)
 		return s.pairedT(shifts, level)
 	}
@@ -114,7 +114,7 @@ func (d Difference) At(level float64) Difference {
 // minP returns the smallest possible p-value with n blocks, or n values per group.
 func (d Difference) minP(n int) float64 {
 	switch {
-	case d.student && n < fewestPaired:
+	case d.student && n < FewestPaired:
 		return 1
 	case d.student:
 		return 0

@@ -4,12 +4,9 @@ package stats
 // [fewestRanked], the signed-rank test is too coarse: with six blocks its interval is the
 // whole range of the ratios, and its p-value is never below 0.031.
 const (
-	fewestPaired = 4
+	FewestPaired = 4 // also the fewest with which [CompareAt] can give a verdict
 	fewestRanked = 12
 )
-
-// FewestPaired is the number of blocks from which [CompareAt] can give a verdict.
-const FewestPaired = fewestPaired
 
 // The minimum number of blocks, or of values per group, with which a rank test can reach p
 // ≤ 0.05. Unequal groups of 3 and 5, or 2 and 8, also suffice.

@@ -14,7 +14,7 @@ func CompareLogRatios(logs []float64, level float64) Difference {
 	n, nan := len(logs), math.NaN()
 	mean := moremath.Mean(logs)
 	d := Difference{Paired: true, A: n, B: n, Effect: math.Expm1(mean), Low: math.Inf(-1), High: math.Inf(1), P: nan,
-		Enough: n >= fewestPaired, Needed: fewestPaired, Spread: nan, Detectable: nan, level: level, noise: nan, student: true}
+		Enough: n >= FewestPaired, Needed: FewestPaired, Spread: nan, Detectable: nan, level: level, noise: nan, student: true}
 	if !d.Enough {
 		return d
 	}

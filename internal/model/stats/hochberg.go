@@ -1,22 +1,13 @@
 package stats
 
-import (
-	"cmp"
-	"math"
-	"slices"
-)
+import "slices"
 
 // Hochberg adjusts p-values so that the probability of any false finding among them is at most the
 // significance level (Hochberg 1988). If all are significant on their own, they stay so. A NaN is
 // returned unchanged and does not count as a test.
 func Hochberg(p []float64) []float64 {
-	var order []int
-	for i, value := range p {
-		if !math.IsNaN(value) {
-			order = append(order, i)
-		}
-	}
-	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(p[b], p[a]) })
+	order := ascending(p)
+	slices.Reverse(order)
 	adjusted := slices.Clone(p)
 	minP := 1.0
 	for larger, i := range order {

@@ -44,7 +44,7 @@ func studentModel(n int, level float64) model {
 	}
 	return design{a: n, level: level, student: true}.model(func() model {
 		m := model{cut: -1, spread: blocksModel(n, alpha).spread}
-		if n >= fewestPaired {
+		if n >= FewestPaired {
 			m.cut, m.critical = 0, student(float64(pairedFreedom(n)), 1-level/2)
 			m.shift = (m.critical + student(float64(pairedFreedom(n)), Power)) / math.Sqrt(float64(n))
 		}
