@@ -138,7 +138,7 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 	}
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
-		runValues := r.values(nil, of)
+		runValues := r.values(of)
 		put := func(in result, more func([]value) []value) error {
 			m.row()
 			values = append(values[:0], runValues...)

@@ -161,10 +161,7 @@ func combineAt(values []float64, indexes []int, combine func([]float64) stats.Es
 	if len(indexes) == 1 {
 		return values[indexes[0]]
 	}
-	some := make([]float64, len(indexes))
-	for i, at := range indexes {
-		some[i] = values[at]
-	}
+	some := moreslices.Map(indexes, func(i int) float64 { return values[i] })
 	return combine(some).Value
 }
 

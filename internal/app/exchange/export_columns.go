@@ -85,9 +85,9 @@ func connectionsOf(r *record.Run) value {
 	return given(integerOf(setup.Int(driver.OptionConnections)), known)
 }
 
-// values appends the run's columns, which are repeated in each of its rows.
-func (r *run) values(values []value, of Of) []value {
-	values = runColumns.append(values, r)
+// values returns the run's columns, which are repeated in each of its rows.
+func (r *run) values(of Of) []value {
+	values := runColumns.append(nil, r)
 	if of == Summaries {
 		values = setupColumns.append(values, r)
 	}

@@ -64,7 +64,7 @@ func writeServerRows(ctx context.Context, from source, ids []int64, of Of, to wr
 		for _, own := range metrics {
 			byName[own.Name] = own
 		}
-		ofRun := r.values(nil, of)
+		ofRun := r.values(of)
 		put := func(name, phase string, more func([]value) []value) error {
 			m.row()
 			counter, ofScrapes := strings.CutSuffix(name, metric.ScrapeSuffix)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/app/exchange"
@@ -67,15 +66,11 @@ func adviseReplacing(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 		removed = append(removed, run.Experiment)
 		again = "  " + a.Command() + "\n"
 	}
-	var numbers []string
-	for _, id := range removed {
-		numbers = append(numbers, strconv.FormatInt(id, 10))
-	}
 	advice := "; to replace the earlier import, run:"
 	if len(added) == 0 {
 		advice = "; to replace the earlier import, run this before you import:"
 	}
 	tables.WriteNotes(a.Stderr, "!", []string{problem + advice})
-	fmt.Fprintf(a.Stderr, "  benchctl archive remove experiment:%s%s\n%s", strings.Join(numbers, ","), a.ArchiveFlag(), again)
+	fmt.Fprintf(a.Stderr, "  benchctl archive remove experiment:%s%s\n%s", strings.Join(decimals(removed), ","), a.ArchiveFlag(), again)
 	return nil
 }

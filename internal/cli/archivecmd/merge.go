@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -220,16 +219,8 @@ func removedNote(from string, e archive.RemovedExperiment, action string) string
 }
 
 func possiblyRestoredNote(m archive.Merged) string {
-	var numbers []string
-	for _, id := range m.PossiblyRestored {
-		numbers = append(numbers, fmt.Sprint(id))
-	}
-	noun := "experiment"
-	if len(numbers) > 1 {
-		noun = "experiments"
-	}
-	return fmt.Sprintf("%s, %s %s: the new runs may be ones that you removed with benchctl 0.11.0, whose removals a merge cannot recognize",
-		m.From, noun, strings.Join(numbers, ", "))
+	return fmt.Sprintf("%s, %s: the new runs may be ones that you removed with benchctl 0.11.0, whose removals a merge cannot recognize",
+		m.From, listNumbers("experiment", m.PossiblyRestored))
 }
 
 // leftOutNotes returns notes about everything that a merge left behind, with the runs grouped by reason.

@@ -27,8 +27,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file adjusts accepted changes to the removal of experiments.
-
 // acceptancesWithout takes the experiments' results out of the kept acceptances, and returns those that it changed.
 func acceptancesWithout(kept []record.Acceptance, h *results.History, experiments []int64) (shortened []record.Acceptance) {
 	for i, a := range kept {
@@ -199,16 +197,24 @@ func (r *Removal) warnOfLaterImports(ctx context.Context, from *archive.Archive,
 	r.warnings = append(r.warnings, imports+" may need repeating, because an import skips the rows that an earlier one holds")
 }
 
-// nameNumbers returns a phrase such as "experiments 1, 4".
+// nameNumbers returns a phrase such as "experiments 1, 4". It shortens a long list.
 func nameNumbers(noun string, ids []int64) string {
 	if len(ids) == 1 {
 		return fmt.Sprintf("%s %d", noun, ids[0])
 	}
-	var numbers []string
-	for _, id := range ids {
-		numbers = append(numbers, strconv.FormatInt(id, 10))
+	return noun + "s " + format.JoinFew(decimals(ids), ", ")
+}
+
+// listNumbers is like [nameNumbers], but lists every number.
+func listNumbers(noun string, ids []int64) string {
+	if len(ids) != 1 {
+		noun += "s"
 	}
-	return noun + "s " + format.JoinFew(numbers, ", ")
+	return noun + " " + strings.Join(decimals(ids), ", ")
+}
+
+func decimals(ids []int64) []string {
+	return moreslices.Map(ids, func(id int64) string { return strconv.FormatInt(id, 10) })
 }
 
 // shortenAcceptances takes the experiments' results out of the accepted levels that remain.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -126,18 +125,9 @@ func verified(ctx context.Context, a *cmdenv.App, progress func(done, total int6
 func printRepaired(a *cmdenv.App, done archive.Repaired) {
 	fmt.Fprintf(a.Stdout, "%s was repaired and now has %s; the original is kept as %s\n", a.ArchivePath, format.Count(int(done.Runs), "run"), done.Kept)
 	if len(done.SetAside) > 0 {
-		fmt.Fprintf(a.Stdout, "removed, and kept only in the original: %s\n", runNumbers(done.SetAside))
+		fmt.Fprintf(a.Stdout, "removed, and kept only in the original: %s\n", listNumbers("run", done.SetAside))
 	}
 	if len(done.Warned) > 0 {
-		fmt.Fprintf(a.Stdout, "changed and marked with a warning: %s\n", runNumbers(done.Warned))
+		fmt.Fprintf(a.Stdout, "changed and marked with a warning: %s\n", listNumbers("run", done.Warned))
 	}
-}
-
-// runNumbers formats a list of run ids.
-func runNumbers(ids []int64) string {
-	word := "runs "
-	if len(ids) == 1 {
-		word = "run "
-	}
-	return word + strings.Trim(strings.ReplaceAll(fmt.Sprint(ids), " ", ", "), "[]")
 }
