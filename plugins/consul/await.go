@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // AwaitPresent waits until a key exists.
@@ -28,7 +29,7 @@ func (s *session) queryOf(key []byte) *blockingQuery {
 }
 
 func (s *session) await(ctx context.Context, q *blockingQuery, seen func([]entry) bool) error {
-	waiting, cancel := s.sessionContext(ctx)
+	waiting, cancel := contexts.Within(ctx, s.lifetime)
 	defer cancel()
 	for waiting.Err() == nil {
 		entries, err := q.next(waiting)
@@ -40,7 +41,7 @@ func (s *session) await(ctx context.Context, q *blockingQuery, seen func([]entry
 			return err
 		default:
 			q.index = 0
-			pause(waiting, driver.ReconnectPause)
+			contexts.Sleep(waiting, driver.ReconnectPause)
 		}
 	}
 	if ctx.Err() != nil {

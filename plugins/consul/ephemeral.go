@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // lease is a Consul session, which is created on first use.
@@ -75,7 +76,7 @@ func (l *lease) acquire(ctx context.Context, key []byte) (string, error) {
 func (l *lease) keep(ctx context.Context, id string) {
 	s := l.session
 	every := ttl(s.store.setup) / 2
-	pause(ctx, every)
+	contexts.Sleep(ctx, every)
 	for ctx.Err() == nil {
 		s.renewal.Lock()
 		// If a node does not respond, enough time must remain to renew on another node.
@@ -84,12 +85,12 @@ func (l *lease) keep(ctx context.Context, id string) {
 		s.renewal.Unlock()
 		switch {
 		case err != nil:
-			pause(ctx, driver.ReconnectPause)
+			contexts.Sleep(ctx, driver.ReconnectPause)
 		case r.status == http.StatusNotFound:
 			l.expire(id, host)
 			return
 		default:
-			pause(ctx, every)
+			contexts.Sleep(ctx, every)
 		}
 	}
 }

@@ -3,9 +3,7 @@ package consul
 import (
 	"context"
 	"fmt"
-	"os/exec"
 	"strings"
-	"time"
 
 	"golang.org/x/mod/semver"
 
@@ -26,15 +24,11 @@ func server(setup driver.Setup) (string, error) {
 
 // versionOf runs a Consul binary to get its version, such as v1.7.3.
 func versionOf(ctx context.Context, binary string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
-	defer cancel()
-	command := exec.CommandContext(ctx, binary, "version")
-	command.WaitDelay = time.Second // a child process may keep the output pipe open
-	printed, err := command.Output()
+	printed, err := serverbinary.Output(ctx, binary, "version")
 	if err != nil {
-		return "", fmt.Errorf("%s version: %w", binary, err)
+		return "", err
 	}
-	version, _, _ := strings.Cut(strings.TrimPrefix(string(printed), "Consul "), "\n")
+	version, _, _ := strings.Cut(strings.TrimPrefix(printed, "Consul "), "\n")
 	if !semver.IsValid(version) {
 		return "", fmt.Errorf("%s version did not print a Consul version: set the option consul.binary to a Consul binary", binary)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // This file follows the protocol of Consul's api.Lock and `consul lock`. A lock is one key. Each contender waits with a
@@ -45,7 +46,7 @@ func (s *session) Lock(ctx context.Context, prefix []byte) (int64, error) {
 		state, err = s.readLock(ctx, &key)
 		// api.Lock also pauses if a rival has acquired and released the lock since. That would measure the client's timer.
 		if err == nil && state.Session == "" && state.ModifyIndex == before.ModifyIndex {
-			pause(ctx, lockRetry)
+			contexts.Sleep(ctx, lockRetry)
 			err = ctx.Err()
 		}
 	}

@@ -187,10 +187,3 @@ func (s *session) disconnect(releaseLease func() error) error {
 	})
 	return err
 }
-
-// sessionContext returns a child of ctx that is also cancelled when the session ends.
-func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.lifetime, cancel)
-	return ctx, func() { forget(); cancel() }
-}

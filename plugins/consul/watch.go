@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // watchBuffer is the capacity of a watch's event channel.
@@ -74,7 +75,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		return nil, err
 	}
 	known, _ := changes(nil, entries)
-	ctx, leave := s.sessionContext(ctx)
+	ctx, leave := contexts.Within(ctx, s.lifetime)
 	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
 		defer close(events)
@@ -83,7 +84,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		for ctx.Err() == nil {
 			entries, err := q.next(ctx)
 			if err != nil {
-				pause(ctx, driver.ReconnectPause)
+				contexts.Sleep(ctx, driver.ReconnectPause)
 				continue
 			}
 			var changed []driver.WatchEvent
@@ -128,11 +129,4 @@ func changes(known map[string]entry, entries []entry) (now map[string]entry, cha
 		}
 	}
 	return now, append(deleted, changed...)
-}
-
-func pause(ctx context.Context, length time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(length):
-	}
 }

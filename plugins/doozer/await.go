@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // AwaitPresent waits until a key is written.
@@ -18,7 +19,7 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 }
 
 func (s *session) await(ctx context.Context, key []byte, present bool) error {
-	ctx, cancel := s.sessionContext(ctx)
+	ctx, cancel := contexts.Within(ctx, s.lifetime)
 	defer cancel()
 	path := pathOf(nil, key)
 	err := s.store.withFailover(ctx, s.index, func(c *connection) error { return c.await(path, present) })

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // store holds the client settings for one cluster. Each session has its own connection.
@@ -100,10 +100,8 @@ func (s *store) withFailover(ctx context.Context, index int, requests func(*conn
 		if driver.Classify(err) != driver.Unavailable {
 			return err
 		}
-		select {
-		case <-ctx.Done():
+		if !contexts.Sleep(ctx, driver.ReconnectPause) {
 			return ctx.Err()
-		case <-time.After(driver.ReconnectPause):
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // watchBuffer is the capacity of a watch's event channel.
@@ -14,7 +15,7 @@ const watchBuffer = 1024
 // connection is lost. The watch ends if it falls so far behind that the server has
 // discarded the next revision.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	ctx, cancel := s.sessionContext(ctx)
+	ctx, cancel := contexts.Within(ctx, s.lifetime)
 	dir := dirOf(prefix)
 	c, files, rev, err := s.listForWatch(ctx, dir)
 	if err != nil {
@@ -91,11 +92,4 @@ func eventOf(change response, present map[string]bool) (event driver.WatchEvent,
 	}
 	event.Value = bytes.Clone(change.value)
 	return event, true
-}
-
-// sessionContext returns a child of ctx that is also cancelled when the session ends.
-func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.lifetime, cancel)
-	return ctx, func() { forget(); cancel() }
 }

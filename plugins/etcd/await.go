@@ -2,11 +2,11 @@ package etcd
 
 import (
 	"context"
-	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // retryPause is the pause between attempts of a request that is retried.
@@ -26,7 +26,7 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 // between. Reading first and watching from that revision would be slower: any write in
 // between puts the watch in etcd's "unsynced" group, which etcd serves only every 100 ms.
 func (s *session) await(ctx context.Context, key []byte, present bool, filter clientv3.OpOption) error {
-	watching, cancel := s.sessionContext(ctx)
+	watching, cancel := contexts.Within(ctx, s.lifetime)
 	defer cancel()
 	for watching.Err() == nil {
 		seen, err := s.watchOnce(watching, key, present, filter)
@@ -37,10 +37,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool, filter cl
 		default:
 			return err
 		}
-		select {
-		case <-watching.Done():
-		case <-time.After(retryPause):
-		}
+		contexts.Sleep(watching, retryPause)
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()

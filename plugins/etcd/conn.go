@@ -11,7 +11,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 
-	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // connection is a client connection that sessions may share.
@@ -88,11 +88,7 @@ func (d *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
 		<-ctx.Done()
 		return nil, ctx.Err()
 	}
-	network, to := "tcp", address
-	if socket, ok := strings.CutPrefix(address, "unix:"); ok {
-		network, to = "unix", strings.TrimPrefix(socket, "//")
-	}
-	conn, err := new(net.Dialer).DialContext(ctx, network, to)
+	conn, err := kuberequest.DialSocket(ctx, address)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +98,7 @@ func (d *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
 		d.sockets = map[string]net.Conn{}
 	}
 	d.sockets[address] = conn
-	return &dialed{Conn: rawsocket.Wrap(conn), dialer: d, address: address}, nil
+	return &dialed{Conn: conn, dialer: d, address: address}, nil
 }
 
 // dialed is a socket that records its address when the server first answers. A dial alone

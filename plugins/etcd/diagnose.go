@@ -21,8 +21,11 @@ import (
 var errConnectionClosed = errors.New("the server accepts connections and then closes them: it has reached its connection limit, or is not etcd")
 
 // simplify strips gRPC's wrapping from an error, and marks errors that a retry cannot fix
-// with driver.Refused.
+// with driver.Refused. It returns nil for nil.
 func simplify(err error) error {
+	if err == nil {
+		return nil
+	}
 	text, known := status.Convert(err).Message(), rpctypes.Error(err)
 	if known != nil {
 		text = known.Error()

@@ -3,9 +3,7 @@ package etcd
 import (
 	"context"
 	"fmt"
-	"os/exec"
 	"regexp"
-	"time"
 
 	"github.com/coreos/go-semver/semver"
 
@@ -34,17 +32,13 @@ func deployedVersion(setup driver.Setup) (*semver.Version, error) {
 
 // versionOf runs an etcd binary to get its version.
 func versionOf(binary string) (*semver.Version, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), driver.AskWithin)
-	defer cancel()
-	command := exec.CommandContext(ctx, binary, "--version")
-	command.WaitDelay = time.Second // a child process may keep the output pipe open
-	printed, err := command.Output()
+	printed, err := serverbinary.Output(context.Background(), binary, "--version")
 	if err != nil {
-		return nil, fmt.Errorf("%s --version: %w", binary, err)
+		return nil, err
 	}
-	found := printedVersion.FindSubmatch(printed)
+	found := printedVersion.FindStringSubmatch(printed)
 	if found == nil {
 		return nil, fmt.Errorf("%s --version did not print an etcd version", binary)
 	}
-	return semver.NewVersion(string(found[1]))
+	return semver.NewVersion(found[1])
 }

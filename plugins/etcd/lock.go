@@ -11,6 +11,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // The methods in this file send the same requests as Mutex and Election in clientv3's
@@ -123,7 +124,7 @@ func (s *session) awaitTurn(ctx context.Context, prefix []byte, revision int64) 
 // awaitDelete waits for the deletion of a key that existed at the given revision. It also
 // returns if the server ends the watch because that revision was compacted.
 func (s *session) awaitDelete(ctx context.Context, key []byte, revision int64) error {
-	watching, cancel := s.sessionContext(ctx)
+	watching, cancel := contexts.Within(ctx, s.lifetime)
 	defer cancel()
 	responses, err := s.openWatch(watching, cancel, string(key), clientv3.WithRev(revision))
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // adminClient returns a client for maintenance operations. It connects to the given
@@ -28,15 +29,7 @@ func adminClient(ctx context.Context, setup driver.Setup, endpoints ...string) (
 		return nil, err
 	}
 	client, err := s.connect(ctx, 0)
-	return client, simplifyOrNil(err)
-}
-
-// simplifyOrNil is like simplify, but returns nil for a nil error.
-func simplifyOrNil(err error) error {
-	if err == nil {
-		return nil
-	}
-	return simplify(err)
+	return client, simplify(err)
 }
 
 // MoveLeader transfers leadership to the member that follows the leader in the member
@@ -65,12 +58,12 @@ func moveLeader(ctx context.Context, setup driver.Setup, endpoint string) (moved
 	}
 	list, err := client.MemberList(ctx)
 	if err != nil {
-		return false, simplifyOrNil(err)
+		return false, simplify(err)
 	}
 	for i, m := range list.Members {
 		if m.ID == status.Leader && len(list.Members) > 1 {
 			_, err := client.MoveLeader(ctx, list.Members[(i+1)%len(list.Members)].ID)
-			return true, simplifyOrNil(err)
+			return true, simplify(err)
 		}
 	}
 	return false, errors.New("there is no other member to transfer leadership to")
@@ -86,10 +79,10 @@ func (etcd) Compact(ctx context.Context, setup driver.Setup) error {
 	defer client.Close()
 	now, err := client.Get(ctx, setup.Root()+"/", clientv3.WithCountOnly())
 	if err != nil {
-		return simplifyOrNil(err)
+		return simplify(err)
 	}
 	_, err = client.Compact(ctx, now.Header.Revision, clientv3.WithCompactPhysical())
-	return simplifyOrNil(err)
+	return simplify(err)
 }
 
 // Defragment rewrites a server's database. The server handles no requests meanwhile.
@@ -100,7 +93,7 @@ func (etcd) Defragment(ctx context.Context, setup driver.Setup, endpoint string)
 	}
 	defer client.Close()
 	_, err = client.Defragment(ctx, client.Endpoints()[0])
-	return simplifyOrNil(err)
+	return simplify(err)
 }
 
 // Snapshot streams a snapshot from a server and discards it.
@@ -112,11 +105,11 @@ func (etcd) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) e
 	defer client.Close()
 	data, err := client.Snapshot(ctx)
 	if err != nil {
-		return simplifyOrNil(err)
+		return simplify(err)
 	}
 	defer data.Close()
 	_, err = io.Copy(io.Discard, data)
-	return simplifyOrNil(err)
+	return simplify(err)
 }
 
 // ReplaceMember removes the member at endpoint and adds a new, unstarted member with the
@@ -189,12 +182,10 @@ func retryUnavailable(ctx context.Context, already error, ask func(context.Conte
 		case err == nil, already != nil && errors.Is(rpctypes.Error(err), already):
 			return nil
 		case code != codes.Unavailable && code != codes.DeadlineExceeded && !errors.Is(err, context.DeadlineExceeded):
-			return simplifyOrNil(err)
+			return simplify(err)
 		}
-		select {
-		case <-ctx.Done():
-			return simplifyOrNil(err)
-		case <-time.After(retryPause):
+		if !contexts.Sleep(ctx, retryPause) {
+			return simplify(err)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func pollKV(ctx context.Context, setup driver.Setup, endpoints []string, ask fun
 			if needsUser(err) || errors.Is(rpctypes.Error(err), rpctypes.ErrNoSpace) {
 				return driver.Refused(simplify(err))
 			}
-			return simplifyOrNil(err)
+			return simplify(err)
 		})
 	})
 }

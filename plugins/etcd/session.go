@@ -7,7 +7,6 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"google.golang.org/grpc/connectivity"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
@@ -71,33 +70,8 @@ func newSession(s *store, c *connection) *session {
 	opened := newHandle(s, c)
 	opened.lease = &lease{session: opened}
 	opened.lifetime, opened.leave = context.WithCancel(context.Background())
-	opened.monitoring.Go(opened.monitorConnection)
+	opened.monitoring.Go(func() { kuberequest.Monitor(opened.lifetime, c.client.ActiveConnection(), &s.Incidents, c.at.String) })
 	return opened
-}
-
-// monitorConnection reports an incident when the connection is lost or restored.
-func (s *session) monitorConnection() {
-	conn := s.client.ActiveConnection()
-	reached := false
-	lost := false
-	endpoint := "" // saved because s.at may already hold the next endpoint when the loss is noticed
-	for state := conn.GetState(); ; state = conn.GetState() {
-		switch {
-		case state == connectivity.Ready && lost:
-			s.store.Tell(driver.SessionResumed, s.at.String(), "")
-			lost = false
-		case state != connectivity.Ready && reached && !lost:
-			s.store.Tell(driver.SessionLost, endpoint, "")
-			lost = true
-			conn.Connect() // reconnect without waiting for the next request
-		}
-		if state == connectivity.Ready {
-			reached, endpoint = true, s.at.String()
-		}
-		if !conn.WaitForStateChange(s.lifetime, state) {
-			return
-		}
-	}
 }
 
 // transaction is a reusable conditional put. It is allocated once per session.

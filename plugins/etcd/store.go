@@ -6,18 +6,14 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
-	"strings"
 	"sync/atomic"
-	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
@@ -27,13 +23,6 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
-
-// connectParams replaces gRPC's exponential backoff with the fixed pause that all drivers
-// use.
-var connectParams = grpc.ConnectParams{
-	Backoff:           backoff.Config{BaseDelay: driver.ReconnectPause, Multiplier: 1, MaxDelay: driver.ReconnectPause},
-	MinConnectTimeout: 2 * time.Second,
-}
 
 // store holds the client settings for one cluster.
 type store struct {
@@ -60,7 +49,7 @@ func newStore(setup driver.Setup) (*store, error) {
 		return nil, err
 	}
 	for _, endpoint := range setup.Endpoints {
-		s.endpoints = append(s.endpoints, s.url(endpoint))
+		s.endpoints = append(s.endpoints, kuberequest.URL(endpoint, s.tls))
 	}
 	return s, nil
 }
@@ -80,17 +69,6 @@ func (etcd) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) 
 		return nil, err
 	}
 	return s, nil
-}
-
-// url adds the scheme to an endpoint that has none.
-func (s *store) url(endpoint string) string {
-	switch {
-	case strings.Contains(endpoint, "://"):
-		return endpoint
-	case s.tls != nil:
-		return "https://" + endpoint
-	}
-	return "http://" + endpoint
 }
 
 // probeKey returns a key that is below the root and is never written.
@@ -148,15 +126,6 @@ func (s *store) noopWrite() *pb.TxnRequest {
 	}
 }
 
-// window is the HTTP/2 flow-control window. Setting it disables gRPC's bandwidth
-// estimation, which would send a ping for every response.
-const window = 1 << 20
-
-// pickFirst is a gRPC service config that keeps a client on one connection. clientv3's
-// default balancer spreads requests over all endpoints, so consecutive serializable reads
-// could go back in time.
-const pickFirst = `{"loadBalancingPolicy": "pick_first"}`
-
 // connect connects to the first available endpoint, starting at index. It authenticates if
 // a user is configured.
 func (s *store) connect(ctx context.Context, index int) (*clientv3.Client, error) {
@@ -164,7 +133,6 @@ func (s *store) connect(ctx context.Context, index int) (*clientv3.Client, error
 }
 
 func (s *store) dial(ctx context.Context, index int, user, password string, more ...grpc.DialOption) (*clientv3.Client, error) {
-	more = append(more, kuberequest.ServerName(s.tls))
 	client, err := clientv3.New(clientv3.Config{
 		Endpoints: s.from(index),
 		TLS:       s.tls,
@@ -174,14 +142,7 @@ func (s *store) dial(ctx context.Context, index int, user, password string, more
 		// The client must outlive the context of the call that opens it.
 		Context:     context.WithoutCancel(ctx),
 		DialTimeout: s.setup.Timeout,
-		DialOptions: append([]grpc.DialOption{
-			grpc.WithConnectParams(connectParams),
-			grpc.WithNoProxy(), // a proxy would distort the measurement
-			grpc.WithDisableServiceConfig(), grpc.WithDefaultServiceConfig(pickFirst),
-			// clientv3 raises gRPC's limit of 4 MiB only for its own calls.
-			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
-			grpc.WithInitialWindowSize(window), grpc.WithInitialConnWindowSize(window),
-		}, more...),
+		DialOptions: append(kuberequest.DialOptions(s.tls), more...),
 	})
 	if err != nil && ctx.Err() == nil && status.Code(err) == codes.DeadlineExceeded {
 		err = fmt.Errorf("no answer within %v", s.setup.Timeout)

@@ -10,6 +10,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
@@ -25,7 +26,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	if err := s.end(err); err != nil {
 		return nil, err
 	}
-	ctx, cancel := s.sessionContext(ctx)
+	ctx, cancel := contexts.Within(ctx, s.lifetime)
 	if s.kubernetes {
 		ctx = clientv3.WithRequireLeader(ctx)
 	}
@@ -52,13 +53,6 @@ func (s *session) watchOptions(revision int64) []clientv3.OpOption {
 		return kuberequest.WatchOptions(revision)
 	}
 	return []clientv3.OpOption{clientv3.WithPrefix(), clientv3.WithRev(revision)}
-}
-
-// sessionContext returns a child of ctx that is also cancelled when the session ends.
-func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.lifetime, cancel)
-	return ctx, func() { forget(); cancel() }
 }
 
 // openWatch returns a watch once the server has created it. clientv3 blocks until then, so

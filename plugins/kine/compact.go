@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 const (
@@ -119,7 +120,7 @@ func compactionFlags(ctx context.Context, setup driver.Setup, binary, version st
 	_, err := fmt.Sscanf(version, "%d.%d.%d", &major, &minor, &patch)
 	supported := slices.Compare([]int{major, minor, patch}, []int{0, 13, 17}) >= 0
 	if err != nil { // a build without a version number
-		help, err := output(ctx, binary, "--help")
+		help, err := serverbinary.Output(ctx, binary, "--help")
 		if err != nil {
 			return nil, err
 		}

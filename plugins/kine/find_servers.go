@@ -3,9 +3,7 @@ package kine
 import (
 	"context"
 	"fmt"
-	"os/exec"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
@@ -39,23 +37,10 @@ func server(setup driver.Setup) (string, error) {
 	return setup.Installed(name, "binary", "install it from https://github.com/k3s-io/kine/releases", "kine")
 }
 
-// output runs a kine binary with one flag, and returns its standard output.
-func output(ctx context.Context, binary, flag string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
-	defer cancel()
-	command := exec.CommandContext(ctx, binary, flag)
-	command.WaitDelay = time.Second // a child process may keep the output pipe open
-	printed, err := command.Output()
-	if err != nil {
-		return "", fmt.Errorf("%s %s: %w", binary, flag, err)
-	}
-	return string(printed), nil
-}
-
 // versionOf runs a kine binary to get its version, such as 0.17.6. The server's API
 // reports only the etcd version that it emulates.
 func versionOf(ctx context.Context, binary string) (string, error) {
-	printed, err := output(ctx, binary, "--version")
+	printed, err := serverbinary.Output(ctx, binary, "--version")
 	if err != nil {
 		return "", err
 	}

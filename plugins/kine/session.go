@@ -14,7 +14,6 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/connectivity"
 	"google.golang.org/grpc/status"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -48,7 +47,12 @@ func (s *store) open(ctx context.Context, number int) (*session, error) {
 	opened := s.newHandle(client.Ctx(), client, func() {
 		_ = client.Close() // the error only reports that the client is closed
 	})
-	opened.monitoring.Go(opened.monitorConnection)
+	endpoint := "" // gRPC does not reveal which of several endpoints it uses
+	if len(s.setup.Endpoints) == 1 {
+		endpoint = s.setup.Endpoints[0]
+	}
+	current := func() string { return endpoint }
+	opened.monitoring.Go(func() { kuberequest.Monitor(opened.lifetime, client.ActiveConnection(), &s.Incidents, current) })
 	return opened, nil
 }
 
@@ -65,33 +69,6 @@ func (s *store) newHandle(parent context.Context, client *clientv3.Client, relea
 // Share returns a handle that uses the session's connection.
 func (s *session) Share() (driver.Session, error) {
 	return s.store.newHandle(s.lifetime, s.client, func() {}), nil
-}
-
-// monitorConnection reports an incident when the connection is lost or restored.
-func (s *session) monitorConnection() {
-	conn := s.client.ActiveConnection()
-	reached := false
-	lost := false
-	endpoint := "" // gRPC does not reveal which of several endpoints it uses
-	if endpoints := s.store.setup.Endpoints; len(endpoints) == 1 {
-		endpoint = endpoints[0]
-	}
-	for state := conn.GetState(); ; state = conn.GetState() {
-		switch ready := state == connectivity.Ready; {
-		case ready && lost:
-			s.store.Tell(driver.SessionResumed, endpoint, "")
-			lost = false
-		case ready:
-			reached = true
-		case reached && !lost:
-			s.store.Tell(driver.SessionLost, endpoint, "")
-			lost = true
-			conn.Connect() // reconnect without waiting for the next request
-		}
-		if !conn.WaitForStateChange(s.lifetime, state) {
-			return
-		}
-	}
 }
 
 func (s *session) Create(ctx context.Context, key, value []byte) error {

@@ -5,25 +5,20 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"math"
-	"net"
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/status"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
-	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -48,14 +43,7 @@ func (kine) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) 
 	}
 	s := &store{setup: setup, tls: config}
 	for _, endpoint := range setup.Endpoints {
-		switch {
-		case strings.Contains(endpoint, "://"):
-		case config != nil:
-			endpoint = "https://" + endpoint
-		default:
-			endpoint = "http://" + endpoint
-		}
-		s.endpoints = append(s.endpoints, endpoint)
+		s.endpoints = append(s.endpoints, kuberequest.URL(endpoint, config))
 	}
 	if err := setup.Await(ctx, name, "kine server", s.checkReady); err != nil {
 		return nil, err
@@ -85,41 +73,16 @@ func (s *store) probe() *pb.RangeRequest {
 	return &pb.RangeRequest{Key: []byte(s.setup.Root() + "/open")}
 }
 
-// window is the HTTP/2 flow-control window.
-const window = 1 << 20
-
-// dial connects to the first available endpoint, starting at index. The transport settings
-// are those of the etcd driver, so that they do not bias a comparison.
+// dial connects to the first available endpoint, starting at index.
 func (s *store) dial(ctx context.Context, index int) (*clientv3.Client, error) {
 	first := index % len(s.endpoints)
 	return clientv3.New(clientv3.Config{
-		Endpoints: slices.Concat(s.endpoints[first:], s.endpoints[:first]),
-		TLS:       s.tls,
-		Logger:    zap.NewNop(),
-		Context:   context.WithoutCancel(ctx), // the client outlives the call that opens it
-		DialOptions: []grpc.DialOption{
-			grpc.WithConnectParams(grpc.ConnectParams{
-				Backoff:           backoff.Config{BaseDelay: driver.ReconnectPause, Multiplier: 1, MaxDelay: driver.ReconnectPause},
-				MinConnectTimeout: 2 * time.Second,
-			}),
-			grpc.WithNoProxy(), grpc.WithContextDialer(dialSocket), kuberequest.ServerName(s.tls),
-			grpc.WithDisableServiceConfig(), grpc.WithDefaultServiceConfig(`{"loadBalancingPolicy": "pick_first"}`),
-			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
-			grpc.WithInitialWindowSize(window), grpc.WithInitialConnWindowSize(window),
-		},
+		Endpoints:   slices.Concat(s.endpoints[first:], s.endpoints[:first]),
+		TLS:         s.tls,
+		Logger:      zap.NewNop(),
+		Context:     context.WithoutCancel(ctx), // the client outlives the call that opens it
+		DialOptions: append(kuberequest.DialOptions(s.tls), grpc.WithContextDialer(kuberequest.DialSocket)),
 	})
-}
-
-func dialSocket(ctx context.Context, address string) (net.Conn, error) {
-	network := "tcp"
-	if socket, ok := strings.CutPrefix(address, "unix:"); ok {
-		network, address = "unix", strings.TrimPrefix(socket, "//")
-	}
-	conn, err := new(net.Dialer).DialContext(ctx, network, address)
-	if err != nil {
-		return nil, err
-	}
-	return rawsocket.Wrap(conn), nil
 }
 
 // Session returns a handle on a session of the pool, which owns the connection.

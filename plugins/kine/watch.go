@@ -9,6 +9,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
@@ -22,9 +23,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	if err := s.end(err); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
-	forget := context.AfterFunc(s.lifetime, cancel)
-	stop := func() { forget(); cancel() }
+	ctx, cancel := contexts.Within(clientv3.WithRequireLeader(ctx), s.lifetime)
 
 	// clientv3 blocks until the server has created the watch.
 	timeout := time.AfterFunc(s.store.setup.Timeout, cancel)
@@ -40,14 +39,14 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		err = classify(first.Err())
 	}
 	if err != nil {
-		stop()
+		cancel()
 		return nil, err
 	}
 	events := make(chan driver.WatchEvent, watchBuffer)
 	go kuberequest.RequestProgress(ctx, s.client)
 	go func(prefix string) {
 		defer close(events)
-		defer stop()
+		defer cancel()
 		s.forward(ctx, prefix, now.Header.Revision, responses, events)
 	}(string(prefix))
 	return events, nil
@@ -82,10 +81,8 @@ func (s *session) forward(ctx context.Context, prefix string, seen int64, respon
 				}
 			}
 		}
-		select {
-		case <-ctx.Done():
+		if !contexts.Sleep(ctx, driver.ReconnectPause) {
 			return
-		case <-time.After(driver.ReconnectPause):
 		}
 		responses = s.client.Watch(ctx, prefix, kuberequest.WatchOptions(seen+1)...)
 	}

@@ -2,40 +2,19 @@ package nats
 
 import (
 	"context"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // AwaitPresent waits until a key is written.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
-	return s.await(ctx, key, true)
+	return contexts.Retry(ctx, s.lifetime, func(ctx context.Context) error { return s.awaitOnce(ctx, subject(key), true) })
 }
 
 // AwaitAbsent waits until a key is deleted.
 func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
-	return s.await(ctx, key, false)
-}
-
-func (s *session) await(ctx context.Context, key []byte, present bool) error {
-	ctx, cancel := s.sessionContext(ctx)
-	defer cancel()
-	for {
-		err := s.awaitOnce(ctx, subject(key), present)
-		switch class := driver.Classify(err); {
-		case err == nil:
-			return nil
-		case ctx.Err() == nil && (class == driver.Unavailable || class == driver.Timeout): // retry after the pause
-		case s.lifetime.Err() != nil:
-			return driver.ErrUnavailable
-		default:
-			return err
-		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(driver.ReconnectPause):
-		}
-	}
+	return contexts.Retry(ctx, s.lifetime, func(ctx context.Context) error { return s.awaitOnce(ctx, subject(key), false) })
 }
 
 // awaitOnce starts following the key before it reads it, so that no change is missed in

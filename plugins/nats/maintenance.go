@@ -4,11 +4,11 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // stepDown is the subject that makes the bucket's leader step down.
@@ -41,10 +41,7 @@ func (natsDriver) MoveLeader(ctx context.Context, setup driver.Setup) error {
 		case bucket.CachedInfo().Cluster.Leader != before:
 			return nil
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(driver.ReconnectPause):
-		}
+		contexts.Sleep(ctx, driver.ReconnectPause)
 	}
 }
 

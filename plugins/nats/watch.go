@@ -3,12 +3,12 @@ package nats
 import (
 	"context"
 	"errors"
-	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // watchBuffer is the capacity of a watch's event channel.
@@ -50,7 +50,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	for _, key := range keys {
 		present[key] = true
 	}
-	ctx, cancel := s.sessionContext(ctx)
+	ctx, cancel := contexts.Within(ctx, s.lifetime)
 	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
 		defer close(events)
@@ -89,10 +89,7 @@ func (s *session) resume(ctx context.Context, subjects string, broken *consumer)
 		if errors.Is(err, context.DeadlineExceeded) { // fail over here, because a watcher's session has no operation that would time out
 			s.link.leave(socket)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(driver.ReconnectPause):
-		}
+		contexts.Sleep(ctx, driver.ReconnectPause)
 	}
 	return broken
 }
@@ -109,11 +106,4 @@ func eventOf(message *nats.Msg, present map[string]bool) driver.WatchEvent {
 		present[event.Key] = true
 	}
 	return event
-}
-
-// sessionContext returns a child of ctx that is also cancelled when the session ends.
-func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.lifetime, cancel)
-	return ctx, func() { forget(); cancel() }
 }

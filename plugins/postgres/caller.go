@@ -123,12 +123,3 @@ func (c *caller) release() {
 	c.requests.Release()
 	c.waits.Release()
 }
-
-// pause sleeps, and reports whether ctx is still alive.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
-	}
-	return ctx.Err() == nil
-}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 const (
@@ -26,7 +27,7 @@ func (s *store) keepHouse() {
 		c.close()
 		s.spare <- c
 	}()
-	for next := time.Duration(0); pause(s.lifetime, next); {
+	for next := time.Duration(0); contexts.Sleep(s.lifetime, next); {
 		err := caller.call(s.lifetime, s.spare, func(c *conn) error {
 			untilExpiry, err := sweep(c)
 			next = max(untilExpiry, shortestSweepPause)

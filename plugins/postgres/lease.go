@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // lease is a row of the table `leases`. Deleting the row deletes its session's ephemeral keys.
@@ -55,7 +56,7 @@ func (s *session) keepAlive(l *lease) {
 	caller := newCaller(s.store.setup.Timeout)
 	defer caller.release()
 	interval := renewalInterval(s.store.setup)
-	for next := interval; pause(s.lifetime, next) && s.store.leases.has(l); {
+	for next := interval; contexts.Sleep(s.lifetime, next) && s.store.leases.has(l); {
 		began := time.Now()
 		err := s.renew(caller, l)
 		switch {

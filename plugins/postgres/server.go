@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 )
 
@@ -67,7 +68,7 @@ func (s *server) connect(ctx context.Context, primary bool, settings string) (*p
 	if latest != seen { // another session has made the attempt meanwhile
 		return nil, latest.err
 	}
-	pause(ctx, time.Until(latest.at.Add(driver.ReconnectPause)))
+	contexts.Sleep(ctx, time.Until(latest.at.Add(driver.ReconnectPause)))
 	return s.attempt(ctx, primary, settings)
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // watchBuffer is the capacity of a watch's event channel.
@@ -25,9 +26,8 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	started := make(chan error, 2) // only the first result is read
 	s.watches.Go(func() {
 		defer close(events)
-		ctx, cancel := context.WithCancel(ctx)
+		ctx, cancel := contexts.Within(ctx, s.lifetime)
 		defer cancel()
-		defer context.AfterFunc(s.lifetime, cancel)()
 		caller := newCaller(s.store.setup.Timeout)
 		defer caller.release()
 		own := poolOf(&conn{store: s.store, standby: toPrimary})
@@ -90,7 +90,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 			return err
 		}
 		closeListener(s.listener, key)
-		if !unreachable(err) || s.lifetime.Err() != nil || !pause(ctx, driver.ReconnectPause) {
+		if !unreachable(err) || s.lifetime.Err() != nil || !contexts.Sleep(ctx, driver.ReconnectPause) {
 			return cmp.Or(ctx.Err(), err)
 		}
 	}

@@ -2,40 +2,19 @@ package redis
 
 import (
 	"context"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // AwaitPresent waits until a key is set.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
-	return s.await(ctx, string(key), true)
+	return contexts.Retry(ctx, s.lifetime, func(ctx context.Context) error { return s.awaitOnce(ctx, string(key), true) })
 }
 
 // AwaitAbsent waits until a key is deleted, expires or is evicted.
 func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
-	return s.await(ctx, string(key), false)
-}
-
-func (s *session) await(ctx context.Context, key string, present bool) error {
-	ctx, cancel := s.sessionContext(ctx)
-	defer cancel()
-	for {
-		err := s.awaitOnce(ctx, key, present)
-		switch class := driver.Classify(err); {
-		case err == nil:
-			return nil
-		case ctx.Err() == nil && (class == driver.Unavailable || class == driver.Timeout):
-		case s.lifetime.Err() != nil:
-			return driver.ErrUnavailable
-		default:
-			return err
-		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(driver.ReconnectPause):
-		}
-	}
+	return contexts.Retry(ctx, s.lifetime, func(ctx context.Context) error { return s.awaitOnce(ctx, string(key), false) })
 }
 
 // awaitOnce subscribes before it checks the key, so that no change is missed in between.

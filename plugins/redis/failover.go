@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 	"sync"
-	"time"
 
 	"golang.org/x/sync/singleflight"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // primary returns the endpoint that was last known to be the primary.
@@ -66,10 +66,7 @@ func (s *store) findPrimary() error {
 					first.Do(func() { s.follow(endpoint); err = nil })
 					cancel()
 				}
-				select {
-				case <-ctx.Done():
-				case <-time.After(driver.ReconnectPause):
-				}
+				contexts.Sleep(ctx, driver.ReconnectPause)
 			}
 		})
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/redis/rueidis"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 // childPoll is the interval for checking whether a server's child process has exited.
@@ -54,10 +55,8 @@ func runChild(ctx context.Context, client rueidis.Client, command, status string
 			}
 			begun = true
 		}
-		select {
-		case <-ctx.Done():
+		if !contexts.Sleep(ctx, childPoll) {
 			return ctx.Err()
-		case <-time.After(childPoll):
 		}
 	}
 }

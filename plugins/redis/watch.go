@@ -9,6 +9,7 @@ import (
 	"github.com/redis/rueidis"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/contexts"
 )
 
 const (
@@ -56,7 +57,7 @@ type watch struct {
 // Watch receives changes and their values on a connection of its own. If that connection
 // is lost, the watch ends, because the events missed in the meantime are unknown.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	ctx, cancel := s.sessionContext(ctx)
+	ctx, cancel := contexts.Within(ctx, s.lifetime)
 	w := &watch{
 		prefix:  string(prefix),
 		channel: s.store.private("watch") + "/" + newID(),
@@ -173,11 +174,4 @@ func (w *watch) wait(event driver.WatchEvent) {
 	case w.wake <- struct{}{}:
 	default:
 	}
-}
-
-// sessionContext returns a child of ctx that is also cancelled when the session ends.
-func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.lifetime, cancel)
-	return ctx, func() { forget(); cancel() }
 }

@@ -266,15 +266,11 @@ func (s *session) Set(ctx context.Context, key, value []byte) error {
 
 // SetAll writes all znodes in one multi request, regardless of their versions.
 func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
-	if err := s.begin(ctx); err != nil {
-		return err
-	}
 	requests := make([]any, len(keys))
 	for i, key := range keys {
 		requests[i] = &zk.SetDataRequest{Path: string(key), Data: values[i], Version: -1}
 	}
-	_, err := s.zk().Multi(requests...)
-	return s.end(err)
+	return s.multi(ctx, requests...)
 }
 
 // Get reads a znode from the session's server. It syncs first if the setup asks for

@@ -3,6 +3,7 @@ package zookeeper
 import (
 	"context"
 	"errors"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -163,11 +164,7 @@ func (w *watch) refresh(ctx context.Context) []driver.WatchEvent {
 		}
 	}
 	w.refreshing = dirty
-	paths := make([]string, 0, len(dirty))
-	for znode := range dirty {
-		paths = append(paths, znode)
-	}
-	slices.Sort(paths) // directories sort before their children
+	paths := slices.Sorted(maps.Keys(dirty)) // directories sort before their children
 	var events []driver.WatchEvent
 	for _, znode := range paths {
 		seen, err := w.read(znode, dirty[znode])

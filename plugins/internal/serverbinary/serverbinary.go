@@ -47,3 +47,16 @@ func Describe(ctx context.Context, name, versionArgument, path string, notFound 
 // NeededHere reports whether Guarantees must find the servers on this machine. A load generator calls
 // Guarantees too, and needs no server if the node hosts have found theirs.
 func NeededHere(setup driver.Setup) bool { return !setup.External && len(setup.Servers) == 0 }
+
+// Output runs a program with one argument, and returns its standard output.
+func Output(ctx context.Context, path, argument string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	command := exec.CommandContext(ctx, path, argument)
+	command.WaitDelay = time.Second // a child process may keep the output pipe open
+	printed, err := command.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s %s: %w", path, argument, err)
+	}
+	return string(printed), nil
+}
