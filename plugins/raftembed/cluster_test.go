@@ -58,20 +58,14 @@ func deploy(t testing.TB, nodes int, options ...string) *rig {
 		t.Fatal(err)
 	}
 	provisioner := d.(driver.Provisioner)
-	dir := t.TempDir()
 	ports, err := provisioner.Ports(t.Context(), setup)
 	if err != nil {
 		t.Fatal(err)
 	}
-	places, err := node.Places(dir, nodes, ports)
-	if err != nil {
-		t.Fatal(err)
-	}
-	specs, err := provisioner.Provision(t.Context(), setup, places)
-	if err != nil {
-		t.Fatal(err)
-	}
-	cluster, err := node.NewCluster(dir, specs, places, d.(node.Controller), func(node.LifecycleEvent) {})
+	cluster, err := node.Deploy(t.Context(), node.Deployment{
+		Dir: t.TempDir(), Name: "cluster", Setup: setup, Ports: ports,
+		Provision: provisioner.Provision, Inside: d.(node.Controller), Report: func(node.LifecycleEvent) {},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,9 +73,6 @@ func deploy(t testing.TB, nodes int, options ...string) *rig {
 	t.Cleanup(r.close)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	if err := cluster.Start(ctx); err != nil {
-		t.Fatal(err)
-	}
 	r.setup.Endpoints = cluster.Endpoints()
 	r.reopen(ctx)
 	return r

@@ -18,9 +18,7 @@ type Session struct {
 }
 
 func (s *Session) execute(ctx context.Context, op sample.Op, key, value []byte) (*driverpb.Outcome, error) {
-	return s.store.ask(ctx, &driverpb.Instruction{
-		Verb: driverpb.Instruction_VERB_EXECUTE, Session: s.number, Op: int32(op), Key: key, Value: value,
-	})
+	return s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_EXECUTE, Op: int32(op), Key: key, Value: value})
 }
 
 // Create executes a create.
@@ -73,48 +71,42 @@ func (s *Session) CreateSequential(ctx context.Context, prefix, value []byte) (s
 // CreateEphemeralSequential creates a sequential key that is deleted when the session
 // ends.
 func (s *Session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	return keyOf(s.store.ask(ctx, &driverpb.Instruction{
-		Verb: driverpb.Instruction_VERB_CREATE_EPHEMERAL_SEQUENTIAL, Session: s.number, Key: prefix, Value: value,
-	}))
+	return keyOf(s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_CREATE_EPHEMERAL_SEQUENTIAL, Key: prefix, Value: value}))
 }
 
 // SetAll executes a transaction.
 func (s *Session) SetAll(ctx context.Context, keys, values [][]byte) error {
-	_, err := s.store.ask(ctx, &driverpb.Instruction{
-		Verb: driverpb.Instruction_VERB_SET_ALL, Session: s.number, Keys: keys, Values: values,
-	})
+	_, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_SET_ALL, Keys: keys, Values: values})
 	return err
 }
 
 // GetVersion reads a key with its version.
 func (s *Session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
-	outcome, err := s.store.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_GET_VERSION, Session: s.number, Key: key})
+	outcome, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_GET_VERSION, Key: key})
 	return outcome.GetValue(), outcome.GetVersion(), err
 }
 
 // CompareAndSet writes a key if it still has the given version.
 func (s *Session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (int64, error) {
-	outcome, err := s.store.ask(ctx, &driverpb.Instruction{
-		Verb: driverpb.Instruction_VERB_COMPARE_AND_SET, Session: s.number, Key: key, Value: value, Version: version,
-	})
+	outcome, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_COMPARE_AND_SET, Key: key, Value: value, Version: version})
 	return outcome.GetVersion(), err
 }
 
 // Sync waits until the session sees all acknowledged writes.
 func (s *Session) Sync(ctx context.Context) error {
-	_, err := s.store.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_SYNC, Session: s.number})
+	_, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_SYNC})
 	return err
 }
 
 // AwaitPresent waits until a key exists.
 func (s *Session) AwaitPresent(ctx context.Context, key []byte) error {
-	_, err := s.store.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_AWAIT_PRESENT, Session: s.number, Key: key})
+	_, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_AWAIT_PRESENT, Key: key})
 	return err
 }
 
 // AwaitAbsent waits until a key does not exist.
 func (s *Session) AwaitAbsent(ctx context.Context, key []byte) error {
-	_, err := s.store.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_AWAIT_ABSENT, Session: s.number, Key: key})
+	_, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_AWAIT_ABSENT, Key: key})
 	return err
 }
 

@@ -140,15 +140,6 @@ func protocolOf(store string) string {
 	return ""
 }
 
-// wrongStore replaces the message of a driver's error, which could only guess at the cause.
-type wrongStore struct {
-	text  string
-	cause error
-}
-
-func (e *wrongStore) Error() string { return e.text }
-func (e *wrongStore) Unwrap() error { return e.cause }
-
 // explainWrongStore takes the error with which a store's driver failed to use some endpoints. If another
 // store answers there, the returned error says so. Otherwise it returns `failure`.
 func explainWrongStore(ctx context.Context, store string, endpoints []string, failure error) error {
@@ -170,5 +161,6 @@ func explainWrongStore(ctx context.Context, store string, endpoints []string, fa
 	if slices.Contains(found, own) {
 		return fmt.Errorf("%s; %w", text, failure)
 	}
-	return usererr.WithValue(usererr.MatchStore, found[i], &wrongStore{text, failure})
+	// The text replaces the message of the driver's error, which could only guess at the cause.
+	return usererr.WithValue(usererr.MatchStore, found[i], usererr.Errorf(failure, "%s", text))
 }

@@ -49,11 +49,16 @@ func consistency(t *trial) (string, string) {
 // linearizable.
 func linearizable(t *trial) (string, string) {
 	const sessions, keys, asks, within = 5, 3, 150, 30 * time.Second
-	ops := []func(ctx context.Context, s *client.Session, key, value []byte) error{
-		writing((*client.Session).Create), writing((*client.Session).Set), writing((*client.Session).Set), del, read, read, read, read,
+	del := func(s *client.Session, ctx context.Context, key, _ []byte) error { return s.Delete(ctx, key) }
+	read := func(s *client.Session, ctx context.Context, key, _ []byte) error {
+		_, err := s.Get(ctx, key)
+		return err
+	}
+	ops := []func(s *client.Session, ctx context.Context, key, value []byte) error{
+		(*client.Session).Create, (*client.Session).Set, (*client.Session).Set, del, read, read, read, read,
 	}
 	if t.claims.can(sample.OpPut) {
-		ops = append(ops, writing((*client.Session).Put))
+		ops = append(ops, (*client.Session).Put)
 	}
 	all := t.sessions(sessions)
 	before := len(t.history.all())
@@ -62,7 +67,7 @@ func linearizable(t *trial) (string, string) {
 		random := rand.New(rand.NewPCG(3, uint64(i)))
 		for n := 0; n < asks && time.Now().Before(end); n++ {
 			key := t.key(strconv.Itoa(random.IntN(keys)))
-			switch err := ops[random.IntN(len(ops))](t.ctx, s, key, fmt.Appendf(nil, "%d-%d", i, n)); driver.Classify(err) {
+			switch err := ops[random.IntN(len(ops))](s, t.ctx, key, fmt.Appendf(nil, "%d-%d", i, n)); driver.Classify(err) {
 			case sample.OK, sample.Exists, sample.NotFound:
 			default:
 				t.must("an operation in the linearizability check", err)
@@ -74,22 +79,6 @@ func linearizable(t *trial) (string, string) {
 		panic(wrong)
 	}
 	return "linearizable", fmt.Sprintf("checked a history of %d operations from %d sessions", len(asked), sessions)
-}
-
-// writing adapts a session method to a function that takes the context first.
-//
-//nolint:revive // as a method has it
-func writing(method func(s *client.Session, ctx context.Context, key, value []byte) error) func(context.Context, *client.Session, []byte, []byte) error {
-	return func(ctx context.Context, s *client.Session, key, value []byte) error {
-		return method(s, ctx, key, value)
-	}
-}
-
-func del(ctx context.Context, s *client.Session, key, _ []byte) error { return s.Delete(ctx, key) }
-
-func read(ctx context.Context, s *client.Session, key, _ []byte) error {
-	_, err := s.Get(ctx, key)
-	return err
 }
 
 // sequential checks that a session's reads are monotonic and that it reads its own writes.

@@ -24,7 +24,7 @@ func declares(t *trial) (string, string) {
 	if t.claims.has(driver.CapabilitySharedConnections) {
 		checkSharing(t)
 	}
-	return passed, t.claims.promise() + note
+	return passed, t.claims.guarantees.Promise() + note
 }
 
 // checkConnections compares the declared connections with those that proxies observe. It does not

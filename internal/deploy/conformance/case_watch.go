@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/client"
 )
 
 // eventWithin is the timeout for an event. Once no event has arrived for the duration
@@ -16,15 +17,21 @@ const (
 	quiet       = 300 * time.Millisecond
 )
 
+// startWatch creates a key below w/, and then watches that directory from another session.
+func (t *trial) startWatch(ctx context.Context, existing string) (writer *client.Session, events <-chan driver.WatchEvent) {
+	watcher, writer := t.session(), t.session()
+	t.must("create", writer.Create(t.ctx, t.key(existing), nil))
+	t.current(watcher)
+	events, err := watcher.Watch(ctx, t.key("w/"))
+	t.must("watch", err)
+	return writer, events
+}
+
 // watch makes one change at a time and expects its event before making the next.
 func watch(t *trial) (string, string) {
 	ctx, cancel := context.WithCancel(t.ctx)
 	defer cancel()
-	watcher, writer := t.session(), t.session()
-	t.must("create", writer.Create(t.ctx, t.key("w/before"), nil))
-	t.current(watcher)
-	events, err := watcher.Watch(ctx, t.key("w/"))
-	t.must("watch", err)
+	writer, events := t.startWatch(ctx, "w/before")
 	key := t.key("w/a")
 	for round := range 5 {
 		for _, change := range []struct {
@@ -74,11 +81,7 @@ func told(e driver.WatchEvent) string {
 func watchValues(t *trial) (string, string) {
 	ctx, cancel := context.WithCancel(t.ctx)
 	defer cancel()
-	watcher, writer := t.session(), t.session()
-	t.must("create", writer.Create(t.ctx, t.key("w/before"), nil))
-	t.current(watcher)
-	events, err := watcher.Watch(ctx, t.key("w/"))
-	t.must("watch", err)
+	writer, events := t.startWatch(ctx, "w/before")
 	key := t.key("w/a")
 	carries := func(kind driver.WatchType, value []byte, err error) {
 		t.must(string(kind), err)
@@ -103,11 +106,7 @@ func watchBurst(t *trial) (string, string) {
 	const keys = 24
 	ctx, cancel := context.WithCancel(t.ctx)
 	defer cancel()
-	watcher, writer := t.session(), t.session()
-	t.must("create", writer.Create(t.ctx, t.key("w/a"), nil))
-	t.current(watcher)
-	events, err := watcher.Watch(ctx, t.key("w/"))
-	t.must("watch", err)
+	writer, events := t.startWatch(ctx, "w/a")
 	var made []driver.WatchEvent
 	change := func(kind driver.WatchType, key, value []byte, err error) {
 		t.must(string(kind), err)

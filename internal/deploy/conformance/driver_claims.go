@@ -88,9 +88,6 @@ func (c claims) flaw() (field, flaw string) {
 	return "", ""
 }
 
-// promise returns a short summary of the guarantees.
-func (c claims) promise() string { return c.guarantees.Promise() }
-
 // The following predicates are used as testCase.needs.
 
 func offers(op sample.Op) func(claims) bool { return func(c claims) bool { return c.can(op) } }

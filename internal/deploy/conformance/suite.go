@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/client"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -164,11 +165,7 @@ func Each(names []string, try func(name string)) {
 
 // Cases returns the names of all cases in suite order.
 func Cases() []string {
-	names := make([]string, len(cases))
-	for i, c := range cases {
-		names[i] = c.name
-	}
-	return names
+	return moreslices.Map(cases, func(c testCase) string { return c.name })
 }
 
 // Known returns an error if any name is not the name of a case.
@@ -183,13 +180,7 @@ func Known(names []string) error {
 
 // Violations returns the cases that failed.
 func Violations(results []Result) []Result {
-	var failed []Result
-	for _, r := range results {
-		if r.Verdict == Failed {
-			failed = append(failed, r)
-		}
-	}
-	return failed
+	return moreslices.Filter(results, func(r Result) bool { return r.Verdict == Failed })
 }
 
 // Proven summarizes the results for one store feature. It returns "" if no case for that

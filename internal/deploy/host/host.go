@@ -154,6 +154,9 @@ type Process interface {
 	// Signal sends a signal to the process group, or to the [Command.Tree], unless the
 	// process has exited. After SIGSTOP it waits, for a few seconds at most, until all have stopped.
 	Signal(s syscall.Signal)
+	// Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running. Signal 0 only
+	// makes the host search for the process's descendants.
+	Deliver(s syscall.Signal) error
 	// Ended returns a channel that is closed once those processes are gone and
 	// [Command.Finally] has run.
 	Ended() <-chan struct{}

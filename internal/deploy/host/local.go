@@ -6,9 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -112,14 +114,8 @@ func (l *local) Close() error {
 	for p := range l.processes {
 		processes = append(processes, p)
 	}
-	var dirs []string
-	for path := range l.dirs {
-		dirs = append(dirs, path)
-	}
-	var ports []int
-	for port := range l.ports {
-		ports = append(ports, port)
-	}
+	dirs := slices.Collect(maps.Keys(l.dirs))
+	ports := slices.Collect(maps.Keys(l.ports))
 	l.mu.Unlock()
 	Kill(processes...)
 	l.closeIdleReapers(nil)

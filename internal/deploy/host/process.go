@@ -232,8 +232,7 @@ func (p *localProcess) signal(s syscall.Signal) error {
 	}
 }
 
-// Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running. After SIGKILL
-// it waits until the process has ended. Signal 0 only searches for the tree's processes.
+// Deliver waits after SIGKILL until the process has ended.
 func (p *localProcess) Deliver(s syscall.Signal) error {
 	if s == 0 {
 		p.tree.Find()

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -110,12 +109,4 @@ func warnOfPublicPods(nodes []*Member) []string {
 	}
 	return []string{"pods have public addresses (" + list(public) + "), where anyone might use the store without a login: " +
 		"let a network policy admit only benchctl's pods"}
-}
-
-func joinProblems(problems []error) string {
-	var causes []string
-	for _, err := range problems {
-		causes = append(causes, err.Error())
-	}
-	return strings.Join(distinct(causes), "; ")
 }

@@ -4,8 +4,10 @@ import (
 	"net/netip"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // tunnelName matches the usual names of tunnels. It finds those that imitate Ethernet.
@@ -53,7 +55,8 @@ func warnOfTunnel(nodes []*Member, problems []error) []string {
 	}
 	text := "the nodes will talk through a tunnel, which the results will include, because no other private network connects them and the load"
 	if len(problems) > 0 {
-		text += ": " + joinProblems(problems)
+		causes := distinct(moreslices.Map(problems, error.Error))
+		text += ": " + strings.Join(causes, "; ")
 	}
 	return []string{text}
 }

@@ -42,13 +42,6 @@ func Look(groups ...string) Activity {
 	return a
 }
 
-// Watch takes a snapshot and returns a function that reports the host interference since
-// then (see Activity.Until).
-func Watch(groups ...string) func() *record.Surroundings {
-	before := Look(groups...)
-	return func() *record.Surroundings { return before.Until(Look(groups...)) }
-}
-
 // Until returns the host interference between the snapshots `a` and `b`: background load,
 // CPU steal, throttling and pressure. It returns nil if the system does not provide the
 // data.

@@ -145,14 +145,14 @@ func TestRealCgroupLimit(t *testing.T) {
 
 func TestUnrelatedProcessCountsAsBackgroundLoad(t *testing.T) {
 	testenv.Slow(t)
-	tells := machine.Watch()
+	first := machine.Look()
 	time.Sleep(100 * time.Millisecond) // the kernel counts in ticks of 10 ms
-	if tells() == nil {
+	if first.Until(machine.Look()) == nil {
 		t.Skip("this system does not report it")
 	}
 	const work = "i=0; while [ $i -lt 1500000 ]; do i=$((i+1)); done; "
 	ended := filepath.Join(t.TempDir(), "ended")
-	since := machine.Watch()
+	before := machine.Look()
 	// The parent exits immediately, and the process gets its own session.
 	foreign := exec.Command("/bin/sh", "-c", `setsid /bin/sh -c "$0" & exit`, work+"times > "+ended+".new; mv "+ended+".new "+ended)
 	if err := foreign.Run(); err != nil {
@@ -170,7 +170,7 @@ func TestUnrelatedProcessCountsAsBackgroundLoad(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := since(); got == nil || got.ForeignCPUSeconds < user.Seconds()/2 {
+	if got := before.Until(machine.Look()); got == nil || got.ForeignCPUSeconds < user.Seconds()/2 {
 		t.Errorf("another process has used %v; seen %+v", user, got)
 	}
 }

@@ -14,10 +14,11 @@ func (u *Usage) Add(other Usage) {
 	u.CPUSeconds += other.CPUSeconds
 	u.RSSBytes += other.RSSBytes
 	u.ReadBytes += other.ReadBytes
-	u.WrittenBytes, u.HandedBytes = sum(u.WrittenBytes, other.WrittenBytes), sum(u.HandedBytes, other.HandedBytes)
+	u.WrittenBytes, u.HandedBytes = Sum(u.WrittenBytes, other.WrittenBytes), Sum(u.HandedBytes, other.HandedBytes)
 }
 
-func sum(a, b *int64) *int64 {
+// Sum returns the sum of two counters, or nil if either is unknown.
+func Sum(a, b *int64) *int64 {
 	if a == nil || b == nil {
 		return nil
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/emulate/disk"
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // LifecycleEvent is an event in a node's lifecycle.
@@ -73,13 +74,7 @@ type Controller interface {
 	KillNode(ctx context.Context, node string) error  // stops abruptly, like SIGKILL
 }
 
-// NewCluster returns a local cluster that is not yet started. The nodes' directories are
-// in dir. The controller `inside` runs the nodes that have no command. The callback
-// `report` is called for every event, from any goroutine.
-func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(LifecycleEvent)) (*Cluster, error) {
-	return newCluster(localAllocation(dir, places), nodes, inside, report)
-}
-
+// newCluster returns a cluster that is not yet started.
 func newCluster(a *allocation, nodes []driver.Node, inside Controller, report func(LifecycleEvent)) (*Cluster, error) {
 	if len(nodes) != len(a.places) {
 		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(a.places))
@@ -129,11 +124,7 @@ func (c *Cluster) add(m *member) error {
 
 // Endpoints returns the nodes' client endpoints.
 func (c *Cluster) Endpoints() []string {
-	var endpoints []string
-	for _, m := range c.nodes {
-		endpoints = append(endpoints, m.Endpoint)
-	}
-	return endpoints
+	return moreslices.Map(c.nodes, func(m *member) string { return m.Endpoint })
 }
 
 // Cgroups returns the local cgroups of nodes whose processes are started by another
@@ -150,11 +141,7 @@ func (c *Cluster) Cgroups() []string {
 
 // Names returns the names of the nodes.
 func (c *Cluster) Names() []string {
-	var names []string
-	for _, m := range c.nodes {
-		names = append(names, m.Name)
-	}
-	return names
+	return moreslices.Map(c.nodes, func(m *member) string { return m.Name })
 }
 
 // Start starts all nodes, each after its dependencies are ready. It returns when all nodes
@@ -232,11 +219,11 @@ func (c *Cluster) AwaitNode(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	processes, running := m.state()
-	if !running || len(processes) == 0 {
+	p := m.main()
+	if p == nil {
 		return fmt.Errorf("node %s has no running process", name)
 	}
-	return c.awaitReady(ctx, m, processes[len(processes)-1], m.Ready)
+	return c.awaitReady(ctx, m, p, m.Ready)
 }
 
 // Running returns the names of the running nodes.

@@ -1,12 +1,6 @@
 package node
 
-import (
-	"crypto/rand"
-	"strings"
-)
-
-// newSecret returns the secret of a new cluster.
-func newSecret() string { return rand.Text() }
+import "strings"
 
 // Secret returns the random secret for the nodes' passwords and keys (see driver.Setup).
 func (c *Cluster) Secret() string { return c.secret }

@@ -99,28 +99,28 @@ func (e *events) wait(t *testing.T, want string) {
 // the test server.
 func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 	t.Helper()
-	dir := filepath.Join(t.TempDir(), "cluster")
-	places, err := Places(dir, 1, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := net.JoinHostPort(Host, strconv.Itoa(places[0].Ports[0]))
-	spec := driver.Node{
-		Name: "a", Endpoint: address, Command: command, Files: map[string]string{"conf/x": "content"},
-		Ready: driver.Probe{Address: address, Send: "ping", Expect: "pong"},
-	}
-	if command == nil {
-		self, err := os.Executable()
-		if err != nil {
-			t.Fatal(err)
+	provision := func(_ context.Context, _ driver.Setup, places []driver.Place) ([]driver.Node, error) {
+		address := net.JoinHostPort(Host, strconv.Itoa(places[0].Ports[0]))
+		spec := driver.Node{
+			Name: "a", Endpoint: address, Command: command, Files: map[string]string{"conf/x": "content"},
+			Ready: driver.Probe{Address: address, Send: "ping", Expect: "pong"},
 		}
-		spec.Command, spec.Env = []string{self}, []string{"NODE_TEST_ADDRESS=" + address}
+		if command == nil {
+			self, err := os.Executable()
+			if err != nil {
+				return nil, err
+			}
+			spec.Command, spec.Env = []string{self}, []string{"NODE_TEST_ADDRESS=" + address}
+		}
+		return []driver.Node{spec}, nil
 	}
 	seen := &events{}
-	c, err := NewCluster(dir, []driver.Node{spec}, places, nil, seen.report)
+	d := Deployment{Dir: t.TempDir(), Name: "cluster", Setup: driver.Setup{Nodes: 1}, Ports: 1, Provision: provision, Report: seen.report}
+	c, err := d.describe(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+	dir := filepath.Dir(c.Places()[0].Dir)
 	t.Cleanup(func() {
 		if err := c.Close(false); err != nil {
 			t.Error(err)
@@ -130,6 +130,15 @@ func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 		}
 	})
 	return c, seen, dir
+}
+
+// deploymentOf returns a local deployment whose plugin provisions the given nodes.
+func deploymentOf(t *testing.T, nodes ...driver.Node) Deployment {
+	t.Helper()
+	provision := func(context.Context, driver.Setup, []driver.Place) ([]driver.Node, error) { return nodes, nil }
+	return Deployment{
+		Dir: t.TempDir(), Name: "cluster", Setup: driver.Setup{Nodes: len(nodes)}, Ports: 1, Provision: provision, Report: func(LifecycleEvent) {},
+	}
 }
 
 // logOf returns the log of a single-node cluster.

@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"slices"
@@ -37,11 +38,11 @@ type Deployment struct {
 	// FindLeader is [driver.LeaderFinder.Leader], or nil. [Cluster.Leader] needs it unless every node has
 	// a leader probe.
 	FindLeader func(context.Context, driver.Setup) (int, error)
-	Inside     Controller // see NewCluster
-	Report     func(LifecycleEvent)
-	Within     time.Duration // timeout for all nodes to become ready; 0 means ReadyWithin
-	Keep       bool          // never remove the directories
-	Disks      bool          // put the nodes' data on disks that support fault injection
+	Inside     Controller           // runs the nodes that have no command
+	Report     func(LifecycleEvent) // called for every event, from any goroutine
+	Within     time.Duration        // timeout for all nodes to become ready; 0 means ReadyWithin
+	Keep       bool                 // never remove the directories
+	Disks      bool                 // put the nodes' data on disks that support fault injection
 	// Wrap, if not nil, returns the command line that replaces each of a node's command lines. It
 	// gets the node's index.
 	Wrap func(node int, command []string) []string
@@ -140,7 +141,7 @@ func (d Deployment) describe(ctx context.Context) (*Cluster, error) {
 			return nil, errors.Join(err, a.leave(false))
 		}
 	}
-	d.Setup.Secret = newSecret()
+	d.Setup.Secret = rand.Text()
 	c, err := d.provision(ctx, a)
 	if err != nil {
 		return nil, errors.Join(err, a.leave(false))
@@ -151,11 +152,7 @@ func (d Deployment) describe(ctx context.Context) (*Cluster, error) {
 func (d Deployment) initiate(ctx context.Context, c *Cluster) error {
 	setup := d.Setup
 	setup.Endpoints, setup.Secret = c.Endpoints(), c.Secret()
-	places := make([]driver.Place, len(c.nodes))
-	for i, m := range c.nodes {
-		places[i] = m.place
-	}
-	err := d.Initiate(ctx, setup, places)
+	err := d.Initiate(ctx, setup, c.Places())
 	if err != nil && ctx.Err() != nil {
 		notReady := usererr.Errorf(ErrNotReady, "the nodes started but did not form a cluster in time (%w; %w)", context.Cause(ctx), err)
 		return usererr.With(usererr.LongerReadyTimeout, notReady)
@@ -213,9 +210,6 @@ func (d Deployment) wrap(c *Cluster) {
 		if d.Wrap == nil || len(m.Command) == 0 {
 			continue
 		}
-		m.Command, m.Helpers = d.Wrap(i, m.Command), slices.Clone(m.Helpers)
-		for j, p := range m.Helpers {
-			m.Helpers[j].Command = d.Wrap(i, p.Command)
-		}
+		m.rewriteCommands(func(command []string) []string { return d.Wrap(i, command) })
 	}
 }

@@ -279,7 +279,7 @@ func TestRejectsInvalidNodeDescriptions(t *testing.T) {
 		"node a has no command, and the plugin cannot run it in-process":      {{Name: "a"}},
 	}
 	for want, nodes := range cases {
-		_, err := NewCluster(t.TempDir(), nodes, make([]driver.Place, len(nodes)), nil, nil)
+		_, err := Deploy(t.Context(), deploymentOf(t, nodes...))
 		if err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%v\nwant %s", err, want)
 		}

@@ -10,7 +10,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/emulate/disk"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -48,13 +47,7 @@ func (c *Cluster) layDisks(ctx context.Context) error {
 		if len(m.Command) == 0 {
 			continue
 		}
-		m.Command = c.disks[m.host].Inside(m.place.Dir, m.Command...)
-		var helpers []driver.Process
-		for _, p := range m.Helpers {
-			p.Command = c.disks[m.host].Inside(m.place.Dir, p.Command...)
-			helpers = append(helpers, p)
-		}
-		m.Helpers = helpers
+		m.rewriteCommands(func(command []string) []string { return c.disks[m.host].Inside(m.place.Dir, command...) })
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Fetcher sends the same request to a node on each call and returns the whole response. It
@@ -50,11 +51,7 @@ func (c *Cluster) Fetch(ctx context.Context, node string, request driver.Probe, 
 
 // Places returns the nodes' places, in the same order as [Cluster.Names].
 func (c *Cluster) Places() []driver.Place {
-	var places []driver.Place
-	for _, m := range c.nodes {
-		places = append(places, m.place)
-	}
-	return places
+	return moreslices.Map(c.nodes, func(m *member) driver.Place { return m.place })
 }
 
 // Fetch sends the request and returns the response, which may have at most `limit` bytes.

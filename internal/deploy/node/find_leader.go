@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -55,10 +56,7 @@ func (c *Cluster) askForLeader(ctx context.Context) (string, error) {
 		}
 	}
 	nodes := slices.Concat(answering, silent)
-	var endpoints []string
-	for _, m := range nodes {
-		endpoints = append(endpoints, m.Endpoint)
-	}
+	endpoints := moreslices.Map(nodes, func(m *member) string { return m.Endpoint })
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	index, err := c.findLeader(ctx, endpoints)

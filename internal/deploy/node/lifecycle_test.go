@@ -136,20 +136,18 @@ func (i *insider) StopNode(_ context.Context, node string) error  { return i.not
 func (i *insider) KillNode(_ context.Context, node string) error  { return i.note("kill " + node) }
 
 func TestNodesInPluginProcess(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "cluster")
-	places, err := Places(dir, 2, 1)
+	inside, seen := &insider{}, &events{}
+	d := deploymentOf(t, driver.Node{Name: "a"}, driver.Node{Name: "b"})
+	d.Report = seen.report
+	if _, err := d.describe(t.Context()); err == nil || !strings.Contains(err.Error(), "node a has no command") {
+		t.Errorf("without a controller: %v", err)
+	}
+	d.Inside = inside
+	c, err := d.describe(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	inside, seen := &insider{dir: dir}, &events{}
-	nodes := []driver.Node{{Name: "a"}, {Name: "b"}}
-	if _, err := NewCluster(dir, nodes, places, nil, seen.report); err == nil || !strings.Contains(err.Error(), "node a has no command") {
-		t.Errorf("NewCluster: %v", err)
-	}
-	c, err := NewCluster(dir, nodes, places, inside, seen.report)
-	if err != nil {
-		t.Fatal(err)
-	}
+	inside.dir = filepath.Dir(c.Places()[0].Dir)
 	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +167,7 @@ func TestNodesInPluginProcess(t *testing.T) {
 	if err := c.Close(false); err != nil { // b is still running, and must be killed before its files are removed
 		t.Error(err)
 	}
-	if _, err := os.Stat(dir); !errors.Is(err, os.ErrNotExist) {
+	if _, err := os.Stat(inside.dir); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("the cluster's directory is left: %v", err)
 	}
 	calls := strings.Join(inside.calls, ", ")

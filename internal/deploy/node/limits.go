@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/emulate/cgroup"
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -51,26 +52,14 @@ func (d Deployment) copyPrograms(c *Cluster) error {
 		if !m.host.About().Here { // Cluster.limit refuses it
 			continue
 		}
-		commands := [][]string{m.Command}
-		for _, p := range m.Helpers {
-			commands = append(commands, p.Command)
-		}
 		root := m.place.Dir + "-programs"
-		copies, err := cgroup.CopyPrograms(root, commands...)
+		copies, err := cgroup.CopyPrograms(root, m.commands()...)
 		if err != nil {
 			return fmt.Errorf("copy the program of node %s, which counts against its memory limit: %w", m.Name, err)
 		}
-		withCopies := func(command []string) (own []string) { // nodes may share a slice
-			for _, word := range command {
-				own = append(own, cmp.Or(copies[word], word))
-			}
-			return own
-		}
-		m.Command = withCopies(m.Command)
-		m.Helpers = slices.Clone(m.Helpers)
-		for i, p := range m.Helpers {
-			m.Helpers[i].Command = withCopies(p.Command)
-		}
+		m.rewriteCommands(func(command []string) []string { // returns a new slice, because nodes may share one
+			return moreslices.Map(command, func(word string) string { return cmp.Or(copies[word], word) })
+		})
 		for name, user := range m.users {
 			user.Reaches = append(slices.Clip(user.Reaches), m.place.Dir) // its parent holds the copies
 			m.users[name] = user

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"path/filepath"
 	"slices"
 	"syscall"
 	"testing"
@@ -45,16 +44,10 @@ func TestDetectsLostNode(t *testing.T) {
 }
 
 func TestInPluginNodeIsLostAfterKill(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "cluster")
-	places, err := Places(dir, 2, 1)
+	d := deploymentOf(t, driver.Node{Name: "a"}, driver.Node{Name: "b"})
+	d.Inside = &insider{dir: d.Dir}
+	c, err := Deploy(t.Context(), d)
 	if err != nil {
-		t.Fatal(err)
-	}
-	c, err := NewCluster(dir, []driver.Node{{Name: "a"}, {Name: "b"}}, places, &insider{dir: dir}, func(LifecycleEvent) {})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close(false)

@@ -303,6 +303,24 @@ func (m *member) command() []string {
 	return m.Command
 }
 
+// commands returns the command lines of the node and of its helpers.
+func (m *member) commands() [][]string {
+	commands := [][]string{m.Command}
+	for _, p := range m.Helpers {
+		commands = append(commands, p.Command)
+	}
+	return commands
+}
+
+// rewriteCommands replaces the command lines of the node and of its helpers, before the node starts.
+func (m *member) rewriteCommands(rewrite func(command []string) []string) {
+	m.Command = rewrite(m.Command)
+	m.Helpers = slices.Clone(m.Helpers) // nodes may share the slice
+	for i, p := range m.Helpers {
+		m.Helpers[i].Command = rewrite(p.Command)
+	}
+}
+
 func (m *member) writeFiles(ctx context.Context) error {
 	for name, content := range m.Files {
 		if !filepath.IsLocal(name) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"path/filepath"
 	"slices"
 
@@ -139,31 +138,4 @@ func (a *allocation) leave(keep bool) error {
 		}
 	}
 	return errors.Join(errs...)
-}
-
-// localAllocation returns the directories and ports of a local cluster in dir.
-func localAllocation(dir string, places []driver.Place) *allocation {
-	return &allocation{
-		places:   places,
-		hosts:    slices.Repeat([]host.Host{host.This}, len(places)),
-		hostDirs: []hostDir{{on: host.This, path: dir}},
-	}
-}
-
-// Places creates a local directory under dir for each of n nodes and reserves their ports.
-// The ports stay reserved until the cluster is closed.
-func Places(dir string, n, ports int) ([]driver.Place, error) {
-	free, err := host.This.TakePorts(context.Background(), n*ports)
-	if err != nil {
-		return nil, err
-	}
-	places := make([]driver.Place, n)
-	for i := range places {
-		places[i] = driver.Place{Host: Host, Dir: filepath.Join(dir, driver.NodeName(i)), Ports: free[i*ports : (i+1)*ports]}
-		if err := os.MkdirAll(places[i].Dir, 0o700); err != nil {
-			host.This.ReleasePorts(free...)
-			return nil, err
-		}
-	}
-	return places, nil
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -35,22 +34,6 @@ func (m *member) start(ctx context.Context, what driver.Process) (*nodeProcess, 
 		return nil, err
 	}
 	return &nodeProcess{Process: started, name: what.Name, at: time.Now()}, nil
-}
-
-// deliver sends a signal. It fails if SIGSTOP or SIGKILL left a process running, provided that
-// the host can tell. Signal 0 makes the host search for the process's descendants.
-func (p *nodeProcess) deliver(s syscall.Signal) error {
-	err := errors.ErrUnsupported
-	if d, ok := p.Process.(interface{ Deliver(syscall.Signal) error }); ok {
-		err = d.Deliver(s)
-	}
-	if !errors.Is(err, errors.ErrUnsupported) {
-		return err
-	}
-	if s != 0 {
-		p.Signal(s)
-	}
-	return nil
 }
 
 // concurrently calls `do` for all processes at the same time, so that none waits for another's search.

@@ -92,7 +92,7 @@ func (c *Cluster) PauseNode(name string) error {
 		return fmt.Errorf("pause node %s: it has no running process", name)
 	}
 	m.pause(true)
-	err = concurrently(processes, func(p *nodeProcess) error { return p.deliver(syscall.SIGSTOP) })
+	err = concurrently(processes, func(p *nodeProcess) error { return p.Deliver(syscall.SIGSTOP) })
 	if err != nil {
 		m.resume(processes)
 		return fmt.Errorf("pause node %s: %w", name, err)
@@ -108,7 +108,7 @@ func (c *Cluster) FindProcesses(name string) error {
 		return err
 	}
 	processes, _ := m.state()
-	return concurrently(processes, func(p *nodeProcess) error { return p.deliver(0) })
+	return concurrently(processes, func(p *nodeProcess) error { return p.Deliver(0) })
 }
 
 // ResumeNode resumes a paused node and waits until it is ready.
@@ -137,7 +137,7 @@ func kill(processes []*nodeProcess) error {
 		p.exitRequested.Store(true)
 	}
 	return concurrently(processes, func(p *nodeProcess) error {
-		err := p.deliver(syscall.SIGKILL)
+		err := p.Deliver(syscall.SIGKILL)
 		if err == nil {
 			<-p.Ended()
 		}

@@ -40,12 +40,8 @@ func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 			return fmt.Errorf("node %s runs inside the plugin on this machine: "+
 				"choose a setup whose nodes are separate processes, or do not place the nodes on hosts", m.Name)
 		}
-		commands := [][]string{m.Command}
-		for _, p := range m.Helpers {
-			commands = append(commands, p.Command)
-		}
 		link := ""
-		for _, command := range commands {
+		for _, command := range m.commands() {
 			if d.Own != nil && len(command) > 0 && command[0] == d.Own.Name {
 				link = filepath.Join(m.place.Dir, filepath.Base(d.Own.Name))
 				command[0] = link

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
@@ -78,7 +79,7 @@ func (a *Accounts) settle(ctx context.Context) map[string]usage {
 		grown := now.after(before, seen)
 		total := a.total(a.charged, name)
 		total.Add(grown.Usage)
-		total.sent, total.received = plus(total.sent, grown.sent), plus(total.received, grown.received)
+		total.sent, total.received = machine.Sum(total.sent, grown.sent), machine.Sum(total.received, grown.received)
 		a.totals[a.charged][name] = total
 	}
 	return used
@@ -91,12 +92,4 @@ func (a *Accounts) total(run int64, name string) usage {
 		return total
 	}
 	return usage{Usage: zeroUsage(), group: zeroUsage(), pid: -1, sent: new(int64), received: new(int64)}
-}
-
-// plus returns the sum of two counters, or nil if either is unknown.
-func plus(a, b *int64) *int64 {
-	if a == nil || b == nil {
-		return nil
-	}
-	return new(*a + *b)
 }

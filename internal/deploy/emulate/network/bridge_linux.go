@@ -36,10 +36,9 @@ func hardware(host int) net.HardwareAddr { return net.HardwareAddr{2, 0, 0, 0, 0
 
 // connect creates the links between hosts.
 func connect(hosts []*namespace) (*links, error) {
-	off := false
 	attributes := netlink.NewLinkAttrs()
 	attributes.Name = "links"
-	bridge := &netlink.Bridge{LinkAttrs: attributes, MulticastSnooping: &off}
+	bridge := &netlink.Bridge{LinkAttrs: attributes, MulticastSnooping: new(false)}
 	if err := add(bridge); err != nil {
 		return nil, fmt.Errorf("create a bridge: %w", err)
 	}

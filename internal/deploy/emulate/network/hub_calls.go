@@ -41,12 +41,11 @@ type socket struct {
 
 // answer is the hub's reply.
 type answer struct {
-	Error     string        `json:",omitempty"`
-	Errno     syscall.Errno `json:",omitempty"` // system error code, if any
-	Traffic   []passage     `json:",omitempty"`
-	Carried   Carried       `json:",omitzero"`
-	Processor time.Duration `json:",omitempty"` // CPU time used by the hub
-	How       string        `json:",omitempty"` // exit status of a process
+	Error   string        `json:",omitempty"`
+	Errno   syscall.Errno `json:",omitempty"` // system error code, if any
+	Traffic []passage     `json:",omitempty"`
+	Carried Carried       `json:",omitzero"`
+	How     string        `json:",omitempty"` // exit status of a process
 }
 
 // refusal converts an error to a reply.

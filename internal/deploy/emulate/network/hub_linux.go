@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"sync"
 	"syscall"
-	"time"
 )
 
 // Main runs the hub or a host's init process and then exits, if this package started the
@@ -105,7 +104,6 @@ func (h *hub) do(c *conversation, r request) (a answer, opened []*os.File, err e
 		a.Carried, err = h.links.carried(*r.Carried)
 	case r.Traffic:
 		a.Traffic, err = h.links.traffic()
-		a.Processor = cpuTime()
 	}
 	return a, nil, err
 }
@@ -222,11 +220,4 @@ func (n *namespace) listen(network, address string) (files []*os.File, err error
 		return err
 	})
 	return files, err
-}
-
-// cpuTime returns the CPU time that the hub has used.
-func cpuTime() time.Duration {
-	var u syscall.Rusage
-	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // cannot fail for this process
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }

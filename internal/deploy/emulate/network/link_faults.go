@@ -57,14 +57,12 @@ type change struct {
 // Cut makes the given directions silently drop all traffic, including frames in flight.
 // The cut is in effect when Cut returns.
 func (n *Network) Cut(ctx context.Context, directions ...Way) error {
-	cut := true
-	return n.change(ctx, change{Ways: directions, Cut: &cut})
+	return n.change(ctx, change{Ways: directions, Cut: new(true)})
 }
 
 // Heal undoes Cut for the given directions.
 func (n *Network) Heal(ctx context.Context, directions ...Way) error {
-	cut := false
-	return n.change(ctx, change{Ways: directions, Cut: &cut})
+	return n.change(ctx, change{Ways: directions, Cut: new(false)})
 }
 
 // Shape sets the traffic shaping of the given directions.

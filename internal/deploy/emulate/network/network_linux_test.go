@@ -459,7 +459,7 @@ func TestWhatANetworkCosts(t *testing.T) {
 	start(t, 1) // skips the test if namespaces are unavailable
 	cost, err := network.MeasureCost(t.Context(), "")
 	testenv.Must(t, err)
-	t.Logf("\n%v", cost)
+	t.Logf("%+v", cost)
 	if cost.Shaped.RoundTrip < 2*cost.Delay || min(cost.Loopback.Throughput, cost.Link.Throughput, cost.Shaped.Throughput) <= 0 {
 		t.Errorf("%+v", cost)
 	}

@@ -3,11 +3,9 @@ package network
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"net"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -17,24 +15,12 @@ import (
 type Cost struct {
 	Loopback, Link, Shaped Passage
 	Delay                  time.Duration // one-way delay of the shaped link, included in its round trip
-	Processor              time.Duration // hub CPU time per shaped frame, including kernel time
 }
 
 // Passage is the performance of one connection.
 type Passage struct {
 	RoundTrip  time.Duration // median round-trip time of one byte
 	Throughput float64       // bytes per second
-}
-
-func (c Cost) String() string {
-	var text strings.Builder
-	for _, p := range []struct {
-		name string
-		Passage
-	}{{"loopback", c.Loopback}, {"a link", c.Link}, {fmt.Sprintf("a link shaped to %v", c.Delay), c.Shaped}} {
-		fmt.Fprintf(&text, "%s: RTT %v, %.2f GB/s\n", p.name, p.RoundTrip.Round(100*time.Nanosecond), p.Throughput/1e9)
-	}
-	return text.String() + fmt.Sprintf("CPU time per shaped frame: %v\n", c.Processor.Round(100*time.Nanosecond))
 }
 
 const (
@@ -66,21 +52,18 @@ func MeasureCost(ctx context.Context, hub string) (cost Cost, err error) {
 	}
 	for range rounds {
 		for i := range all {
-			if err := all[i].round(ctx, n); err != nil {
+			if err := all[i].round(); err != nil {
 				return cost, errors.Join(ctx.Err(), err)
 			}
 		}
 	}
-	shaped := &all[2]
-	return Cost{all[0].passage(), all[1].passage(), shaped.passage(), delayed, shaped.cpu / time.Duration(shaped.frames)}, nil
+	return Cost{all[0].passage(), all[1].passage(), all[2].passage(), delayed}, nil
 }
 
 // measured is a connection and its measurements.
 type measured struct {
 	near, far net.Conn
 	trips     []time.Duration
-	cpu       time.Duration // hub CPU time during the round trips
-	frames    uint64        // frames sent during the round trips, in both directions
 	bytes     int64
 	took      time.Duration
 }
@@ -106,29 +89,11 @@ func (m *measured) passage() Passage {
 }
 
 // round measures round-trip times and then throughput.
-func (m *measured) round(ctx context.Context, n *Network) error {
-	before, err := n.hub.ask(ctx, request{Traffic: true})
-	if err != nil {
-		return err
-	}
+func (m *measured) round() error {
 	if err := m.exchange(); err != nil {
 		return err
 	}
-	after, err := n.hub.ask(ctx, request{Traffic: true})
-	if err != nil {
-		return err
-	}
-	m.cpu += after.Processor - before.Processor
-	m.frames += sent(after) - sent(before)
 	return m.stream()
-}
-
-// sent returns the number of frames sent on all links.
-func sent(a answer) (frames uint64) {
-	for _, p := range a.Traffic {
-		frames += p.Sent.Frames
-	}
-	return frames
 }
 
 func (m *measured) exchange() error {

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // ErrTooOld is the error of [Connect] for an agent that benchctl does not support.
@@ -83,46 +84,28 @@ func (r *remote) failed(ctx context.Context, err error) error {
 	case !r.session.IsClosed():
 		return fmt.Errorf("host %s: %w", r.about.Name, err)
 	}
-	return &lost{r.about.Name, r.reason()}
+	if reason := r.reason(); reason != "" {
+		return usererr.Errorf(host.ErrLost, "host %s is no longer reachable: %s", r.about.Name, reason)
+	}
+	return usererr.Errorf(host.ErrLost, "host %s is no longer reachable", r.about.Name)
 }
 
-type lost struct{ name, reason string }
-
-func (l *lost) Is(err error) bool { return err == host.ErrLost }
-
-func (l *lost) Error() string {
-	if l.reason == "" {
-		return fmt.Sprintf("host %s is no longer reachable", l.name)
-	}
-	return fmt.Sprintf("host %s is no longer reachable: %s", l.name, l.reason)
-}
-
-// open starts a call. Cancelling ctx interrupts I/O on the call's stream until the
-// returned function `settle` is called.
-func (r *remote) open(ctx context.Context, call string, of any) (stream *yamux.Stream, settle func() bool, err error) {
-	text, err := json.Marshal(of)
-	if err != nil {
-		return nil, nil, err
-	}
-	if stream, err = r.session.OpenStream(); err != nil {
-		return nil, nil, r.failed(ctx, err)
-	}
-	settle = context.AfterFunc(ctx, func() { _ = stream.SetDeadline(time.Unix(1, 0)) })
-	if err := send(stream, question{call, text}); err != nil {
-		settle()
-		stream.Close()
-		return nil, nil, r.failed(ctx, err)
-	}
-	return stream, settle, nil
-}
-
-// begin starts a call whose stream stays open after the reply.
+// begin starts a call whose stream stays open after the reply. Cancelling ctx interrupts I/O on the
+// stream only until then.
 func (r *remote) begin(ctx context.Context, call string, of, value any) (*yamux.Stream, error) {
-	stream, settle, err := r.open(ctx, call, of)
+	text, err := json.Marshal(of)
 	if err != nil {
 		return nil, err
 	}
-	err = awaitReply(stream, value)
+	stream, err := r.session.OpenStream()
+	if err != nil {
+		return nil, r.failed(ctx, err)
+	}
+	settle := context.AfterFunc(ctx, func() { _ = stream.SetDeadline(time.Unix(1, 0)) })
+	err = send(stream, question{call, text})
+	if err == nil {
+		err = awaitReply(stream, value)
+	}
 	if !settle() && err == nil {
 		err = ctx.Err()
 	}
@@ -363,15 +346,10 @@ func (p *remoteProcess) Deliver(s syscall.Signal) error {
 	}
 }
 
-// survivor is the agent's report of a process that a signal left running.
-type survivor string
-
-func (s survivor) Error() string     { return string(s) }
-func (s survivor) Is(err error) bool { return err == process.ErrSurvived }
-
+// survivorIn returns the agent's report of a process that a signal left running, or nil.
 func survivorIn(n news) error {
 	if n.Survivor == nil || *n.Survivor == "" {
 		return nil
 	}
-	return survivor(*n.Survivor)
+	return usererr.Errorf(process.ErrSurvived, "%s", *n.Survivor)
 }

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"debug/elf"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -29,11 +28,7 @@ type cache struct {
 }
 
 // program links a path to a cached program, receiving the program first on a cache miss.
-func (s *server) program(_ context.Context, call *yamux.Stream, of json.RawMessage) error {
-	var p program
-	if err := json.Unmarshal(of, &p); err != nil {
-		return reply(call, nil, err)
-	}
+func (s *server) program(_ context.Context, call *yamux.Stream, p program) error {
 	c := s.programs
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -72,7 +72,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		return
 	}
 	surveyor, _ := host.AsSurveyor(s.Host) // a local host is one
-	does := map[string]func(context.Context, *yamux.Stream, json.RawMessage) error{
+	does := map[string]handler{
 		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine(), true}, nil }),
 		callMachine:   asked(s.Machine),
 		callMakeDir:   asked(s.MakeFolder),
@@ -83,14 +83,14 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		callFreeSpace: asked(func(ctx context.Context, dir string) (freespace.Reading, error) {
 			return freespace.On(ctx, s.Host, dir)
 		}),
-		callProgram:      s.program,
+		callProgram:      streamed(s.program),
 		callTakePorts:    asked(s.TakePorts),
 		callReleasePorts: told(func(_ context.Context, ports []int) error { s.ReleasePorts(ports...); return nil }),
 		callCheckPorts:   told(func(ctx context.Context, ports []int) error { return s.CheckPorts(ctx, ports...) }),
-		callStart:        s.start,
+		callStart:        streamed(s.start),
 		callUsage:        asked(func(ctx context.Context, u used) (host.Usage, error) { return s.Usage(ctx, u.Processes, u.Groups) }),
 		callActivity:     asked(s.Activity),
-		callDial:         s.dial,
+		callDial:         streamed(s.dial),
 		callRoundTrip:    asked(s.RoundTrip),
 		callInterfaces:   asked(func(ctx context.Context, _ struct{}) ([]host.Interface, error) { return surveyor.Interfaces(ctx) }),
 		callSetAddress:   told(surveyor.SetAddress),
@@ -106,30 +106,36 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	_ = does(ctx, call, q.Of) // an error means that the stream has ended, so it cannot be reported
 }
 
-// asked adapts a function that returns a value to a call handler.
-func asked[Q, A any](f func(context.Context, Q) (A, error)) func(context.Context, *yamux.Stream, json.RawMessage) error {
+// handler serves one call, given the arguments of its request.
+type handler func(context.Context, *yamux.Stream, json.RawMessage) error
+
+// streamed adapts a function that sends its own replies to a call handler.
+func streamed[Q any](f func(context.Context, *yamux.Stream, Q) error) handler {
 	return func(ctx context.Context, call *yamux.Stream, of json.RawMessage) error {
 		var q Q
 		if err := json.Unmarshal(of, &q); err != nil {
 			return reply(call, nil, err)
 		}
-		a, err := f(ctx, q)
-		return reply(call, a, err)
+		return f(ctx, call, q)
 	}
 }
 
+// asked adapts a function that returns a value to a call handler.
+func asked[Q, A any](f func(context.Context, Q) (A, error)) handler {
+	return streamed(func(ctx context.Context, call *yamux.Stream, q Q) error {
+		a, err := f(ctx, q)
+		return reply(call, a, err)
+	})
+}
+
 // told adapts a function that returns only an error to a call handler.
-func told[Q any](f func(context.Context, Q) error) func(context.Context, *yamux.Stream, json.RawMessage) error {
+func told[Q any](f func(context.Context, Q) error) handler {
 	return asked(func(ctx context.Context, q Q) (struct{}, error) { return struct{}{}, f(ctx, q) })
 }
 
 // start starts a process, forwards signals to it, and streams back its output and exit
 // status.
-func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessage) error {
-	var c command
-	if err := json.Unmarshal(of, &c); err != nil {
-		return reply(call, nil, err)
-	}
+func (s *server) start(ctx context.Context, call *yamux.Stream, c command) error {
 	spoken := &sync.Mutex{} // held until the reply is sent, so that no output precedes the reply
 	spoken.Lock()
 	told := host.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Log: c.Log, Finally: c.Finally, Tree: c.Tree, User: c.User}
@@ -143,7 +149,6 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 		return reply(call, nil, missing(c.Args[0], err))
 	}
 	dropper, drops := p.(interface{ DropPackets() error })
-	deliverer := p.(interface{ Deliver(syscall.Signal) error })                 // a local process is one
 	_ = reply(call, started{ID: p.ID(), Logged: p.Logged(), Drops: drops}, nil) // fails only if the stream has ended
 	spoken.Unlock()
 	go func() {
@@ -158,7 +163,7 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 				continue
 			}
 			if number >= deliver {
-				failure := deliverer.Deliver(signals.fromWire(number - deliver))
+				failure := p.Deliver(signals.fromWire(number - deliver))
 				_ = send(call, news{Survivor: errorText(failure)}) // fails only if the stream has ended
 				continue
 			}
@@ -170,7 +175,7 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 		}
 	}()
 	<-p.Ended()
-	return send(call, news{How: p.How(), Survivor: errorText(deliverer.Deliver(syscall.SIGKILL))})
+	return send(call, news{How: p.How(), Survivor: errorText(p.Deliver(syscall.SIGKILL))})
 }
 
 // printer forwards a process's output.
@@ -204,11 +209,7 @@ func missing(program string, err error) error {
 }
 
 // dial tunnels a socket over the call's stream.
-func (s *server) dial(ctx context.Context, call *yamux.Stream, of json.RawMessage) error {
-	var d dialled
-	if err := json.Unmarshal(of, &d); err != nil {
-		return reply(call, nil, err)
-	}
+func (s *server) dial(ctx context.Context, call *yamux.Stream, d dialled) error {
 	conn, err := s.Dial(ctx, d.Network, d.Address)
 	replyErr := reply(call, struct{}{}, err)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 	"go.uber.org/goleak"
 
-	deploynode "github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/deploy/host"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -42,23 +42,23 @@ func deploy(t testing.TB, nodes int, transportName string, change ...func(*Confi
 	t.Helper()
 	r := &rig{t: t, services: map[string]*service{}}
 	r.client = Client{Nodes: &r.nodes, Timeout: time.Minute, SessionTimeout: 6 * time.Second}
-	places, err := deploynode.Places(t.TempDir(), nodes, 2)
+	ports, err := host.This.TakePorts(t.Context(), 2*nodes)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var peers []Peer
-	for i, place := range places {
+	for i := range nodes {
 		address := func(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
-		p := Peer{Name: fmt.Sprint("node-", i+1), Raft: address(place.Ports[0])}
+		p := Peer{Name: fmt.Sprint("node-", i+1), Raft: address(ports[2*i])}
 		if transportName == served {
-			p.Client = address(place.Ports[1])
+			p.Client = address(ports[2*i+1])
 			r.client.Endpoints = append(r.client.Endpoints, p.Client)
 		}
 		peers = append(peers, p)
 	}
-	for i, p := range peers {
+	for _, p := range peers {
 		config := Config{
-			Peer: p, Peers: peers, Dir: places[i].Dir, Sync: true,
+			Peer: p, Peers: peers, Dir: t.TempDir(), Sync: true,
 			Heartbeat: testElectionTimeout, Election: testElectionTimeout, SnapshotThreshold: 100_000, OwnLog: true,
 		}
 		for _, f := range change {
