@@ -347,11 +347,11 @@ func (b *builder) qualify(claimed bool) {
 	if b.about == "" || comparison.MetricOf(b.about).Name != b.judged.Metric.Name {
 		return
 	}
-	prependMark(&b.f, found.StateTimer())
 	ranksStores := claimed || len(found.BySetup.Stores) > 1
 	if ranksStores && (b.o.Brief || targetcheck.Findings(b.workload.Workload) == nil) { // otherwise the title is about the targets
 		prependMark(&b.f, found.StateConcerns())
 	}
+	prependMark(&b.f, found.StateTimer())
 	if len(b.shown.Series) < len(b.workload.Series) {
 		b.note(found.StateDependence())
 	}

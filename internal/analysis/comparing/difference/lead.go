@@ -81,6 +81,7 @@ func RatioOf(c *Cell, m comparison.RunMetric) finding.Ratio {
 		TooFew:     c.Verdict == TooFew,
 		Clusters:   c.Merged,
 		Small:      c.withinMargin,
+		Ordered:    c.NoLead == string(finding.AtTimer) && (d.Low > 0 || d.High < 0),
 	}
 	if r.Flaw != "" {
 		r.Low, r.High = 0, math.Inf(1)

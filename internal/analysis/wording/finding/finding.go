@@ -160,8 +160,8 @@ func (f Finding) LeadOver(side int) (lead float64) {
 	for _, c := range f.Cases {
 		for _, rivals := range [][]Rival{c.Rivals, c.Outsiders} {
 			for _, r := range rivals {
-				if r.Side == side && r.Ratio.Behind() {
-					lead = max(lead, r.Ratio.High)
+				if r.Side == side {
+					lead = max(lead, r.Ratio.Deficit())
 				}
 			}
 		}

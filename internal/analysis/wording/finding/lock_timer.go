@@ -29,12 +29,15 @@ func (s *Findings) AtTimer() bool {
 	return slices.ContainsFunc(s.Cases, Case.AtTimer) && !slices.ContainsFunc(s.Cases, undecided)
 }
 
-// StateTimer returns the headline as a sentence if it is about a timer, and otherwise "".
+// StateTimer returns the headline as a sentence if it is about a timer, and otherwise "". It leaves the concerns to
+// [Findings.StateConcerns].
 func (s *Findings) StateTimer() string {
 	if !s.AtTimer() {
 		return ""
 	}
-	return s.Headline() + "."
+	plain := *s
+	plain.Concerns = Concerns{}
+	return plain.Headline() + "."
 }
 
 // stateTimer gives the rates and their cause. It leaves the rates of several cases to the table.
@@ -57,7 +60,7 @@ func (w writer) stateTimer(f Finding) string {
 	if len(f.Cases) > 1 {
 		return cause
 	}
-	return List(rates) + ", but " + cause
+	return List(rates) + "; " + cause
 }
 
 // stateTimer gives the values at each count, for the stores of pairs that a timer limits.

@@ -51,6 +51,7 @@ type Ratio struct {
 	Clusters  bool // the runs of one cluster count as one
 	Small     bool // the difference is significant, but no lead because it is within the margin
 	Flaw      Flaw // if set, the ratio is inconclusive and must not be shown
+	Ordered   bool // the difference is significant, and only a timer withholds the lead
 }
 
 // Inverse returns the ratio with its two sides exchanged.
@@ -61,6 +62,18 @@ func (r Ratio) Inverse() Ratio {
 
 // Behind reports whether the side is significantly worse than the other.
 func (r Ratio) Behind() bool { return r.Outcome == Differs && r.Low > 1 }
+
+// Deficit returns the largest ratio by which an answer may put the side behind the other, or 0 if the side does not
+// rank behind. A timer withholds the lead, but the rates are real and keep their order.
+func (r Ratio) Deficit() float64 {
+	switch {
+	case r.Behind():
+		return r.High
+	case r.Ordered && r.Value > 1:
+		return r.Value
+	}
+	return 0
+}
 
 // Undecided reports whether the test shows neither that the side is behind the other side
 // nor that the two are equivalent.

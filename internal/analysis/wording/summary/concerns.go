@@ -130,9 +130,9 @@ func (r regression) relateTo(s finding.Setups) (behind float64, news bool) {
 	worse := r.Of.Sides[r.worse].RunList[0].Value(key)
 	differ := false
 	for _, p := range s.MainPairs() {
-		differ = differ || p.Ratio.Behind()
-		if p.Ratio.Behind() && p.Behind == worse {
-			behind = max(behind, p.Ratio.High)
+		differ = differ || p.Ratio.Deficit() > 0
+		if p.Behind == worse {
+			behind = max(behind, p.Ratio.Deficit())
 		}
 	}
 	if r.requested {

@@ -109,14 +109,9 @@ func rank(d *difference.Differences, m comparison.RunMetric, row *difference.Cel
 	return r
 }
 
-// ranksBehind reports whether a side is significantly worse. A timer withholds the lead, but the rates are real and keep their order.
+// ranksBehind reports whether a side is significantly worse.
 func (r *Ranking) ranksBehind(m comparison.RunMetric, versus, side int) bool {
-	ratio := r.Row.Ratio(m, versus, side)
-	if ratio.Flaw != finding.AtTimer {
-		return ratio.Behind()
-	}
-	d := r.Row.Pair(versus, side).Difference
-	return ratio.Value > 1 && (d.Low > 0 || d.High < 0)
+	return r.Row.Ratio(m, versus, side).Deficit() > 0
 }
 
 // assignRanks sets the ratios and ranks of the entries. A side shares first place unless it is
