@@ -36,11 +36,26 @@ func LimitingTimer(m RunMetric, rows []*Row) time.Duration {
 	if len(locks) == 0 || AchievedRate(locks) {
 		return 0
 	}
-	turns := stats.Summarize(moreslices.Map(locks, (*Row).PerThread)).Value * period.Seconds()
+	turns := stats.Summarize(moreslices.Map(locks, (*Row).turnRate)).Value * period.Seconds()
 	if turns < minTurns || turns > maxTurns || !locks[0].awaitsTimer(period) {
 		return 0
 	}
 	return period
+}
+
+// turnRate returns how often each second a thread got its lock, not counting the time in which faults stopped the writes.
+func (r *Row) turnRate() float64 {
+	var stopped time.Duration
+	for _, f := range r.ofFault(r.Phase, AnyFault) {
+		if f.Recovery.FirstAck != nil { // after the store's outage, the threads may still wait for older requests
+			stopped += max(f.Recovery.Outage, *f.Recovery.FirstAck)
+		}
+	}
+	serving := r.Seconds - stopped.Seconds()
+	if stopped == 0 || serving <= 0 {
+		return r.PerThread()
+	}
+	return r.PerThread() * r.Seconds / serving
 }
 
 // LockRate returns how many locks or leaderships a side got each second, in the phase and client group of its rows.

@@ -3,7 +3,9 @@ package comparison_test
 import (
 	"maps"
 	"math"
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
@@ -20,6 +22,12 @@ type lockedSide struct {
 	rate, offered float64
 	recipe        bool
 	params        map[string]string
+	faults        []record.Fault
+}
+
+// killedFor returns a fault in a phase of one second.
+func killedFor(outage, firstAck time.Duration) []record.Fault {
+	return []record.Fault{{Phase: "contend", Action: "kill", Target: "leader", Recovery: &record.Recovery{Outage: outage, FirstAck: &firstAck}}}
 }
 
 func lockRuns(t *testing.T, sides ...lockedSide) (runs comparisontest.ScoredRuns) {
@@ -39,6 +47,7 @@ func lockRuns(t *testing.T, sides ...lockedSide) (runs comparisontest.ScoredRuns
 			r.Threads = side.threads
 			r.Params = params
 			r.P50 = r.P99
+			r.Faults = side.faults
 			r.Offered = record.Offered{Rate: side.offered}
 			r.Notes = []string{warning.NativeNote("lock")}
 			if side.recipe {
@@ -140,6 +149,28 @@ func TestATimerEndsTheRepeatsOfAScaling(t *testing.T) {
 		found := comparisontest.Workload(t, lockRuns(t, sides...)).Summarize().Findings
 		if !found.AtTimer() || found.Undecided() {
 			t.Errorf("%d sides: at the timer %t, undecided %t", len(sides), found.AtTimer(), found.Undecided())
+		}
+	}
+}
+
+func TestAnOutageHidesNoTimer(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		rate    float64
+		faults  []record.Fault
+		limited bool
+	}{
+		"an outage":      {69, killedFor(300*ms, 0), true},
+		"older requests": {69, killedFor(120*ms, 200*ms), true},
+		"a short outage": {69, killedFor(10*ms, 10*ms), false},
+		"a slow server":  {40, killedFor(300*ms, 300*ms), false},
+		"no service":     {1, killedFor(time.Second, time.Second), false},
+	} {
+		etcd := lockedSide{store: "etcd", threads: 10, rate: c.rate, faults: c.faults}
+		rival := lockedSide{store: "zookeeper", threads: 10, rate: 400, faults: c.faults}
+		found := comparisontest.Workload(t, lockRuns(t, etcd, rival)).Summarize().Findings
+		if slices.ContainsFunc(found.Cases, finding.Case.AtTimer) != c.limited {
+			t.Errorf("%s: got %+v", name, found.Cases)
 		}
 	}
 }
