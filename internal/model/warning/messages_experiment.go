@@ -29,9 +29,9 @@ var (
 	})
 	PairingShortSlices = define(Kind{
 		Code: "short-slices", Scope: phase, Severity: caution, Rank: "latency_ns",
-		Template: "a mean latency of {latency_ns} is too long for time slices of {slice_ns}, so throughput is understated",
+		Template: "a mean latency of {latency_ns} is too long for time slices of {slice_ns}, which distorts throughput",
 		Meaning:  "In a paired run, a slice lasted less than 10 times the mean latency.",
-		Effect:   "Threads are idle at the end of each slice, so throughput is too low.",
+		Effect:   "Throughput can be off in either direction: threads are idle at the end of each slice, but find no queue at its start.",
 		Remedy:   "Use fewer threads, or run unpaired.",
 	})
 	RoundAbandoned = define(Kind{
