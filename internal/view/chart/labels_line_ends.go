@@ -189,10 +189,17 @@ func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length)
 		l.symbol = l.needsSymbol(ends)
 		room := width - l.symbolWidth()
 		style := c.styleOf(l)
+		symbolBelow := l.symbol && longestWord(style, l.name) > room
+		if symbolBelow { // it wraps like a word, so that a narrow column keeps its labels
+			room = width
+		}
 		l.lines = wrapName(style, l.name, room)
+		if symbolBelow {
+			l.lines = append(l.lines, "")
+		}
 		name, value := widest(style, l.lines...), widest(c.plain, l.values...)
 		both := c.lastWidth(l) + labelGap/2 + value
-		l.beside = form == valueBeside && len(l.values) == 1 && l.lines != nil && both <= width
+		l.beside = (form == valueBeside || symbolBelow) && len(l.values) == 1 && l.lines != nil && both <= width
 		l.height = heightOf(style, l.lines)
 		if l.beside {
 			value = both

@@ -208,3 +208,20 @@ func TestTheFrameShowsWholeWarningsAndAllNotes(t *testing.T) {
 		t.Errorf("the description lacks a warning: %q", f.description())
 	}
 }
+
+func TestNarrowPanelsKeepTheValuesAndSymbolsOfTheirLines(t *testing.T) {
+	for _, store := range []string{"nats", "raftembed", "postgres"} {
+		f := Figure{Title: "Title", Series: seriesOf([]string{"etcd", store}), Columns: 3}
+		lines := Lines{Estimates: Estimates{{estimate(9e7, 0), estimate(8e7, 0)}, {estimate(4e6, 0), estimate(5e6, 0)}}}
+		f.Panels = slices.Repeat([]Panel{{X: &Axis{Places: []float64{2, 5}}, Y: Scale{Unit: Time}, Marks: []Mark{lines}}}, 5)
+		text := strings.Join(slideTexts(t, store, f), " ")
+		if strings.Count(text, "5.00 ms") != len(f.Panels) {
+			t.Errorf("%s: some panel lacks its value: %q", store, text)
+		}
+		for _, label := range f.arranged(SlidePreset, vg.Point{X: 1184, Y: 500}).tiles[0].labels.labels {
+			if !label.symbol {
+				t.Errorf("%s has no symbol", label.name)
+			}
+		}
+	}
+}

@@ -172,8 +172,10 @@ func writeLines(c draw.Canvas, style draw.TextStyle, x, top vg.Length, align dra
 	face := font.DefaultCache.Lookup(style.Font, style.Font.Size)
 	for _, line := range lines {
 		line = written(style, line)
-		c.SetColor(style.Color)
-		c.FillString(face, vg.Point{X: x + vg.Length(align)*lineLength(style, line), Y: top - 0.92*style.Font.Size}, line)
+		if line != "" {
+			c.SetColor(style.Color)
+			c.FillString(face, vg.Point{X: x + vg.Length(align)*lineLength(style, line), Y: top - 0.92*style.Font.Size}, line)
+		}
 		top -= pitch(style)
 	}
 	return top
