@@ -101,7 +101,9 @@ func (criteria Criteria) Judge(all []*Differences) {
 	}
 	criteria.judgeThresholds(all)
 	for i, d := range all {
-		judgeUngated(slices.DeleteFunc(open[i], func(c Compared) bool { return c.hasThreshold }))
+		ungated := slices.DeleteFunc(open[i], func(c Compared) bool { return c.hasThreshold })
+		judgeUngated(ungated)
+		followValues(ungated)
 		d.judgeRankedPairs()
 	}
 }
@@ -114,8 +116,10 @@ func (d *Differences) judgeStores() (open []Compared) {
 			row.addEveryPair(&d.Tables[i])
 		}
 	}
+	deciding := d.judgeBySetup()
+	followValues(deciding)
 	judged := map[*Cell]bool{}
-	for _, c := range d.judgeBySetup() {
+	for _, c := range deciding {
 		judged[c.Cell] = true
 	}
 	return slices.DeleteFunc(d.AllPairs(), func(c Compared) bool { return judged[c.Cell] })

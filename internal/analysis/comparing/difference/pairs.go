@@ -120,6 +120,7 @@ func (d *Differences) judgeRankedPairs() {
 	}
 	ShareNoiseInTables(family)
 	judgeUngated(family)
+	followValues(family)
 }
 
 // rankedPairs pairs each side with the best of its group and with the sides just before it, and the best of each

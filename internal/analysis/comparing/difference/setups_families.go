@@ -113,5 +113,6 @@ func (g *SetupGrid) CompareSetups(store int, a, b *Setup, separately bool) []*Un
 	}
 	lendNoise(lenders, pairs)
 	judgeFamily(pairs, comparison.Significance/float64(looks))
+	followValues(pairs)
 	return results
 }
