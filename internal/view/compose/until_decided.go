@@ -105,10 +105,11 @@ func (d *Decisions) notes() []string {
 			undecided++
 		}
 		for _, look := range pair.Parts {
-			if look.Decision == difference.Undecided {
-				undecided++
-			} else {
+			switch {
+			case look.Decision != difference.Undecided:
 				decided++
+			case look.NoLead == "": // no number of repeats would give a withheld lead
+				undecided++
 			}
 		}
 	}

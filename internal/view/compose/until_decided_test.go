@@ -106,3 +106,15 @@ func TestForetellPrintsStoppingRule(t *testing.T) {
 		}
 	}
 }
+
+func TestAWithheldLeadGetsNoAdvice(t *testing.T) {
+	for noLead, want := range map[string]int{"": 2, "never came back": 1} {
+		d := decisions()
+		d.Pairs = d.Pairs[1:2]
+		d.Pairs[0].Parts = d.Pairs[0].Parts[1:2]
+		d.Pairs[0].Parts[0].NoLead = noLead
+		if len(d.notes()) != want {
+			t.Errorf("with the flaw %q: got %q, want %d notes", noLead, d.notes(), want)
+		}
+	}
+}

@@ -137,4 +137,7 @@ func (l *Look) withholdLead(m comparison.RunMetric, baseline, side []*comparison
 	if l.Difference != nil {
 		l.NoLead = string(DecidingFlaw(m, StandingOf(m, baseline), StandingOf(m, side), l.Difference.Effect))
 	}
+	if l.NoLead != "" {
+		l.RepeatsNeeded = 0
+	}
 }

@@ -115,18 +115,6 @@ func (s Setups) MainPairs() (pairs []Pair) {
 	return pairs
 }
 
-// RepeatsNeeded estimates the repeats that would decide the headline, or returns 0.
-func (s Setups) RepeatsNeeded() int {
-	if len(s.Stores) > 1 {
-		return RepeatsNeeded(s.MainSetup().Cases())
-	}
-	var counts Case
-	for _, p := range s.MainPairs() {
-		counts.Rivals = append(counts.Rivals, Rival{Ratio: p.Ratio})
-	}
-	return RepeatsNeeded([]Case{counts})
-}
-
 // Conditions returns the phrase for [Findings.Where]. It names the connections if others were measured too.
 func (s Setups) Conditions() (where, essential string) {
 	main := s.MainSetup()

@@ -124,6 +124,25 @@ func (s *Findings) Undecided() bool {
 	return findings[0].Outcome == Inconclusive
 }
 
+// RepeatsNeeded estimates the repeats that would decide what the answer states as open, or returns 0. The sentence of a
+// finding gives the reason of its first case, so the finding counts only if repeats can remove that reason.
+func (s *Findings) RepeatsNeeded() int {
+	if len(s.BySetup.Stores) == 1 {
+		var counts Case
+		for _, p := range s.BySetup.MainPairs() {
+			counts.Rivals = append(counts.Rivals, Rival{Ratio: p.Ratio})
+		}
+		return RepeatsNeeded([]Case{counts})
+	}
+	var open []Case
+	for _, f := range s.findings(s.Cases) {
+		if f.Cases[0].openRatio().Repeats > 0 {
+			open = append(open, f.Cases...)
+		}
+	}
+	return RepeatsNeeded(open)
+}
+
 // NamesLeader reports whether some side clearly leads one of the cases on which the headline rests.
 func (s *Findings) NamesLeader() bool {
 	return slices.ContainsFunc(s.Cases, func(c Case) bool { return c.Outcome() == Differs })

@@ -99,3 +99,35 @@ func TestAnUnknownResultHasOneOfTwoWordsAndAReason(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatsAreAdvisedOnlyForTheStatedReason(t *testing.T) {
+	open := func(ratios ...Ratio) (c Case) {
+		for _, r := range ratios {
+			r.Outcome = Inconclusive
+			c.Rivals = append(c.Rivals, Rival{Side: 1, Ratio: r})
+		}
+		return c
+	}
+	tooFew := Ratio{TooFew: true, Repeats: 8}
+	noisy := Ratio{Repeats: 20}
+	flawed := Ratio{Flaw: NeverBack}
+	latency := open(flawed)
+	latency.Metric = "p99"
+	for name, c := range map[string]struct {
+		cases []Case
+		want  int
+	}{
+		"too few runs":                    {[]Case{open(tooFew)}, 8},
+		"the case that needs the most":    {[]Case{open(tooFew), open(flawed), open(noisy)}, 20},
+		"another case has a clear lead":   {[]Case{ledBy("1", Writes, 0, 2), open(noisy)}, 20},
+		"a flaw is the stated reason":     {[]Case{open(flawed), open(tooFew)}, 0},
+		"another rival has a flaw":        {[]Case{open(noisy, flawed)}, 0},
+		"a search ended at its ceiling":   {[]Case{open(Ratio{AtCeiling: true}), open(noisy)}, 0},
+		"the flaw has a separate finding": {[]Case{latency, open(noisy)}, 20},
+	} {
+		got := summaryOf(c.cases, nil).RepeatsNeeded()
+		if got != c.want {
+			t.Errorf("%s: got %d repeats, want %d", name, got, c.want)
+		}
+	}
+}

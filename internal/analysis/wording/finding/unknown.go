@@ -73,14 +73,21 @@ func (r Ratio) Unknown() Unknown {
 // NoLead stands in place of a lead that the flaw withholds.
 func (f Flaw) NoLead() string { return Ratio{Flaw: f}.Unknown().String() }
 
-// Unknown returns why the case has no clear leader. A rival that was not judged decides before one that is inconclusive.
-func (c Case) Unknown() (u Unknown) {
+// openRatio returns the ratio that explains why the case has no clear leader. A rival that was not judged decides before
+// one that is inconclusive.
+func (c Case) openRatio() (open Ratio) {
 	for _, rival := range c.Rivals {
-		own := rival.Ratio.Unknown()
-		if u.Word == "" || own.Word == NotJudgedWord && u.Word != NotJudgedWord {
-			u = own
+		word := open.Unknown().Word
+		if word == "" || word != NotJudgedWord && rival.Ratio.Unknown().Word == NotJudgedWord {
+			open = rival.Ratio
 		}
 	}
+	return open
+}
+
+// Unknown returns why the case has no clear leader.
+func (c Case) Unknown() Unknown {
+	u := c.openRatio().Unknown()
 	if u.Word == "" && c.Outcome() == Inconclusive { // the order of several sides is circular
 		u.Word = InconclusiveWord
 	}

@@ -85,6 +85,7 @@ func (s *Summary) claimRanking(w *comparison.Workload, found *finding.Findings) 
 		s.claimCases(w, found, places)
 		main = found.MainFinding()
 	}
+	s.RepeatsNeeded = found.RepeatsNeeded()
 	found.Concerns.Regressions = s.hiddenRegressions(d, found.BySetup, main)
 	found.Conditions = primaryConditions(d, s.Ranking)
 	found.Unlike = found.Obstacle(found.Conditions)
@@ -103,7 +104,6 @@ func (s *Summary) claimCases(w *comparison.Workload, found *finding.Findings, pl
 	found.Elsewhere = moreslices.Map(trend, places.caseOf)
 	found.Essential = nameSwept(w, deciding)
 	found.Where = format.JoinNames(found.Where, found.Essential)
-	s.RepeatsNeeded = finding.RepeatsNeeded(PlainCases(deciding))
 	if s.Metric.Fault {
 		outages := s.medians(w, workload.FigureOutage)
 		found.Unrecovered = outages.Unmeasured()

@@ -115,7 +115,6 @@ func (s *Summary) claimSetups(w *comparison.Workload, found *finding.Findings, p
 	found.Where = where
 	found.Essential = cmp.Or(essential, found.Essential)
 	s.NotAtLimit = claim.RisingStores()
-	s.RepeatsNeeded = claim.RepeatsNeeded()
 	return true
 }
 
