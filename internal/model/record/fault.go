@@ -70,7 +70,7 @@ type Recovery struct {
 	SessionsExpired int64   `json:"sessions_expired"` // sessions that the store expired
 	// The watch fields describe the delivery of watch events. They are nil if there were
 	// no watchers.
-	WatchesMissed    *int64         `json:"watches_missed,omitempty"`        // events never delivered
+	WatchesMissed    *int64         `json:"watches_missed,omitempty"`        // guaranteed events that were never delivered
 	WatchesLate      *int64         `json:"watches_late,omitempty"`          // events delayed longer than any event before the injection
 	WatchDelay       *time.Duration `json:"watch_delay_ns,omitempty"`        // the longest time from a write's acknowledgement to its event
 	WatchDelayBefore *time.Duration `json:"watch_delay_before_ns,omitempty"` // the same before the injection

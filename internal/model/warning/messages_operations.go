@@ -77,7 +77,7 @@ var (
 	WatchEventsMissed = define(Kind{
 		Code: "watch-events-missed", Scope: run, Severity: caution, Rank: "missed", Prominence: Essential,
 		Template: "the store reported that watchers missed {missed}",
-		Meaning:  "The store told watchers that it had dropped or compacted changes before it could deliver them.",
+		Meaning:  "The store told watchers that it had merged, dropped or compacted changes before it could deliver them.",
 		Effect:   "Watch delays cover only the events that arrived.",
 		Remedy:   "Lower the write rate or the number of watchers, or let the store keep more history.",
 	})

@@ -38,7 +38,7 @@ func FaultsTable(r record.Account) tables.Table {
 	watched := slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Recovery != nil && f.Recovery.WatchesMissed != nil })
 	if watched {
 		t.Columns = append(t.Columns,
-			tables.Column{Name: "watches missed", Right: true},
+			tables.Column{Name: "guaranteed events lost", Right: true},
 			tables.Column{Name: "delivered late", Right: true},
 			tables.Column{Name: "max after ack", Right: true},
 		)
@@ -80,7 +80,8 @@ func FaultsTable(r record.Account) tables.Table {
 	return t
 }
 
-// watches formats the missed and late watch events during a fault.
+// watches formats the lost and late watch events of a fault. A store that merges changes guarantees only the last of each
+// key, so its watchers can miss changes without losing an event.
 func watches(r *record.Recovery) []string {
 	if r == nil || r.WatchesMissed == nil {
 		return []string{"–", "–", "–"}
