@@ -12,6 +12,7 @@ import (
 type climb struct {
 	limits      []load.ClimbLimit
 	total, slow []int64 // by limit, in the current phase
+	started     int64   // the operations that a total counts, in the current phase
 	failed      int64
 	missed      bool // by the latest measured phase
 }
@@ -34,7 +35,11 @@ func (c *climb) follows(stage load.Stage) bool {
 // observe counts samples of the current phase.
 func (c *climb) observe(samples []sample.Sample) {
 	for _, s := range samples {
-		if s.Status == sample.Timeout || s.Status == sample.Unavailable {
+		if s.Op.InTotal() {
+			c.started++
+		}
+		isRequest := s.Op.Origin() != sample.FromWatcher
+		if isRequest && (s.Status == sample.Timeout || s.Status == sample.Unavailable) {
 			c.failed++
 		}
 		for i, limit := range c.limits {
@@ -51,10 +56,11 @@ func (c *climb) observe(samples []sample.Sample) {
 
 // end notes whether the current phase has missed a limit, or has left requests unanswered.
 func (c *climb) end(ended ending) {
-	c.missed = float64(c.failed+ended.unstarted) > searchFailing*float64(ended.samples+ended.unstarted)
+	c.missed = float64(c.failed+ended.unstarted) > searchFailing*float64(c.started+ended.unstarted)
 	for i, limit := range c.limits {
 		c.missed = c.missed || float64(c.slow[i]) > limit.Allowed*float64(c.total[i])
 	}
+	c.started = 0
 	c.failed = 0
 	clear(c.total)
 	clear(c.slow)
