@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
-	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -103,8 +102,8 @@ func (f *reportFlags) check() error {
 		return cmdenv.Usagef("--format cannot be used with -o, which writes both index.html and report.md")
 	case f.asJSON && f.output != "":
 		return cmdenv.Usagef("--json cannot be used with -o, which writes an HTML report")
-	case f.versus != "" && f.output == "":
-		return cmdenv.Usagef("--vs needs -o: to compare in the terminal, use `benchctl compare --by store --vs %s`", escape.Shell(f.versus))
+	case f.versus != "" && f.output == "": // the hint omits the value, which may be that of a secret label
+		return cmdenv.Usagef("--vs needs -o: to compare in the terminal, use `benchctl compare --by store --vs STORE`")
 	case len(f.slides) > 0 && f.output == "":
 		return cmdenv.Usagef("--slides needs -o, which writes the slides")
 	case f.margin != "" && f.output == "":
