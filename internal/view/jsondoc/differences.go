@@ -130,7 +130,7 @@ type Cell struct {
 	// Widened is set if the interval also allows for a gate's other results and its interim analyses.
 	Widened bool `json:"widened,omitempty"`
 	// NoLead says why neither side leads, whatever the difference is: "timeout", "no failover", "no outage", "never came
-	// back", "rare outages", "still improving", "mostly failed", "over 1 % failed" or "lock timer".
+	// back", "rare outages", "still improving", "mostly failed", "over 1 % failed" or "lock timer". A cell with a threshold has none.
 	NoLead   string   `json:"no_lead,omitempty"`
 	Adjusted *float64 `json:"p_adjusted,omitempty"` // the p-value, corrected for multiple comparisons
 }

@@ -14,6 +14,21 @@ import (
 // Ratio returns how many times worse the cell's side is than the other.
 func (c Compared) Ratio() finding.Ratio { return RatioOf(c.Cell, c.Table.RunMetric) }
 
+// Lead is like [Cells.Ratio], for a ranking. A threshold judges values that cannot give a lead, but does not give them one.
+func (c *Cells) Lead(m comparison.RunMetric, versus, side int) finding.Ratio {
+	cell := c.Pair(versus, side)
+	if cell == nil || !cell.hasThreshold {
+		return c.Ratio(m, versus, side)
+	}
+	ungated := *cell
+	ungated.hasThreshold = false
+	Compared{Cell: &ungated, Table: &Table{RunMetric: m}}.withholdLead()
+	if side < versus {
+		return RatioOf(&ungated, m).Inverse()
+	}
+	return RatioOf(&ungated, m)
+}
+
 // StateOutcome returns the word for the cell's verdict, or says why it has none.
 func (c Compared) StateOutcome() string {
 	if unknown := c.Ratio().Unknown(); unknown.Word != "" {

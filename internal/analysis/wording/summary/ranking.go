@@ -111,7 +111,7 @@ func rank(d *difference.Differences, m comparison.RunMetric, row *difference.Cel
 
 // ranksBehind reports whether a side is significantly worse.
 func (r *Ranking) ranksBehind(m comparison.RunMetric, versus, side int) bool {
-	return r.Row.Ratio(m, versus, side).Deficit() > 0
+	return r.Row.Lead(m, versus, side).Deficit() > 0
 }
 
 // assignRanks sets the ratios and ranks of the entries. A side shares first place unless it is
@@ -127,14 +127,14 @@ func (r *Ranking) assignRanks(m comparison.RunMetric) {
 			first = i
 			versus = &r.Entries[0]
 		}
-		e.Ratio = new(r.Row.Ratio(m, versus.SideIndex, e.SideIndex))
+		e.Ratio = new(r.Row.Lead(m, versus.SideIndex, e.SideIndex))
 		e.Versus = versus.Side
 		if i == first {
 			continue
 		}
 		if len(r.Entries) <= finding.MaxPaired {
 			for _, other := range r.Entries[first+1 : i] {
-				r.Pairs = append(r.Pairs, Rivalry{e.Side, other.Side, r.Row.Ratio(m, other.SideIndex, e.SideIndex)})
+				r.Pairs = append(r.Pairs, Rivalry{e.Side, other.Side, r.Row.Lead(m, other.SideIndex, e.SideIndex)})
 			}
 		}
 		versus.Rank = 1
@@ -146,7 +146,7 @@ func (r *Ranking) assignRanks(m comparison.RunMetric) {
 		if !r.ranksBehind(m, rival, e.SideIndex) {
 			e.Rank = before.Rank
 			e.Tied = true
-			e.Undecided = r.Row.Ratio(m, rival, e.SideIndex).Undecided()
+			e.Undecided = r.Row.Lead(m, rival, e.SideIndex).Undecided()
 			before.Tied = true
 		}
 	}
