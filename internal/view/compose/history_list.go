@@ -140,7 +140,11 @@ func (l ChangeList) tables() (tables []*document.Columns[levelsRow]) {
 	compare := l.of.CompareWorkloads()
 	slices.SortStableFunc(groups, func(a, b []*history.Shift) int { return compare(a[0].Line.Series.Workload, b[0].Line.Series.Workload) })
 	for _, own := range groups {
-		tables = append(tables, l.levels(own, format.If(len(own) < len(l.Ends), own[0].Line.Series.Workload), "first", "newest"))
+		after := "newest"
+		if slices.ContainsFunc(own, func(s *history.Shift) bool { return s.Until < len(s.Line.Measured) }) {
+			after = "later" // the newest result is invalid, or was measured under other conditions
+		}
+		tables = append(tables, l.levels(own, format.If(len(own) < len(l.Ends), own[0].Line.Series.Workload), "first", after))
 	}
 	return tables
 }
@@ -212,7 +216,7 @@ func (l ChangeList) levels(shifts []*history.Shift, title, before, after string)
 	namesRival := len(history.SidesOf(slices.Concat(shifts, controls))) > 2 // two such leads would not fit
 	switch {
 	case !ofChange:
-		addLaterLead(c, "newest\nlead")
+		addLaterLead(c, after+"\nlead")
 	case namesRival && !l.detailed:
 		addLaterLead(c, "lead\nafter")
 	default:

@@ -113,7 +113,7 @@ func (h *History) describe() {
 		h.Notes = append(h.Notes, fmt.Sprintf("not listed: %s below the margin of %s", format.Count(h.Small, "change"), percent(h.Margin)))
 	}
 	if searched > 0 && unsearched > 0 {
-		h.Notes = append(h.Notes, fmt.Sprintf("not searched: %s with fewer than %d %s on one machine and workload version",
+		h.Notes = append(h.Notes, fmt.Sprintf("not searched: %s with fewer than %d %s under the same conditions",
 			countSeries(unsearched), stats.FewestForChanges, format.If(ignored, "valid ")+"results"))
 	}
 	h.noteGaps()

@@ -147,9 +147,9 @@ func (h *History) subjectOf(e Effect) string {
 	return finding.List(owners) + " " + e.Typical.Line.Noun() + h.workloadOf(e.Typical.Line)
 }
 
-const changedWithLoad = "changed with the workload"
+const changedWithLoad = "changed with the conditions"
 
-// CrossesLoads reports whether the levels of a shift have different workloads or offered rates. Its size then means nothing.
+// CrossesLoads reports whether the levels of a shift have different workloads, offered rates or methods. Its size then means nothing.
 func (s *Shift) CrossesLoads() bool {
 	return s.End == 0 && slices.ContainsFunc(s.Line.Series.eventsIn(s.At, s.At), Event.changesLoad)
 }
@@ -307,7 +307,7 @@ func (s *Shift) Doubt() string {
 func (s *Shift) Label() string {
 	switch {
 	case s.CrossesLoads():
-		return "other workload"
+		return "other conditions"
 	case s.Recovers != nil:
 		return "recovered"
 	case s.leftOthers():

@@ -25,7 +25,7 @@ type List struct {
 	Outliers []*Shift
 	Unusual  string // describes the outliers
 	Ignored  string // describes the invalid results
-	// Ends compares the first and the newest result of the main lines. It is set only if there is no entry.
+	// Ends compares the first and the last comparable result of the main lines. It is set only if there is no entry.
 	Ends []*Shift
 }
 
@@ -197,21 +197,23 @@ func (h *History) describeEnds(ends []*Shift) string {
 	alike := len(SidesOf(ends)) > 1
 	invalid := false
 	ignored := false
-	var loadChanges []Event
+	changedBefore := false
+	changedAfter := false
 	for _, s := range ends {
 		alike = alike && s.Exceeds(h.Margin) && s.resembles(ends[0])
 		invalid = invalid || s.Line.WhyInvalid(s.From)+s.Line.WhyInvalid(s.End) != ""
 		ignored = ignored || s.Line.hasIgnored()
-		loadChanges = append(loadChanges, moreslices.Filter(s.Line.Series.Events, func(e Event) bool { return e.changesLoad() })...)
+		changedBefore = changedBefore || slices.ContainsFunc(s.Line.Series.eventsIn(0, s.From), Event.changesLoad)
+		changedAfter = changedAfter || slices.ContainsFunc(s.Line.Series.eventsIn(s.Until, len(s.Line.Measured)), Event.changesLoad)
 		between := slices.Clone(s.Line.Series.eventsIn(s.At, s.End))
 		events = append(events, slices.DeleteFunc(between, func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)
 	}
 	subject := "The newest" + format.If(ignored, " valid ones")
 	switch {
-	case slices.ContainsFunc(loadChanges, func(e Event) bool { return KindOf(e.Key) != EventSetup }):
-		subject = "Within one version of the workload, the last" + format.If(ignored, " valid ones")
-	case len(loadChanges) > 0:
-		subject = "With the same fair settings, the last" + format.If(ignored, " valid ones")
+	case changedAfter:
+		subject = "Before the conditions changed, the last" + format.If(ignored, " valid ones")
+	case changedBefore:
+		subject = "Since the conditions changed, the newest" + format.If(ignored, " valid ones")
 	}
 	return subject + " differ from the first by " + finding.List(ranges) + format.If(alike, ", in all stores alike, "+mayBeTheMachine) +
 		format.If(invalid, ", but some of them are invalid") + format.If(len(events) > 0, ". In between, "+nameEvents(events))

@@ -62,7 +62,7 @@ func (g *historyGate) evidence(t lineTest, level float64) (e judge.Evidence, s l
 	if accepted == 0 && len(points) < stats.FewestForChanges {
 		scope := ""
 		if start > 0 {
-			scope = " on this machine and workload version" + format.If(l.baseline != nil, ", and with this baseline")
+			scope = " under the current conditions" + format.If(l.baseline != nil, ", and with this baseline")
 		}
 		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", scope, len(points), stats.FewestForChanges)
 		e.Unlike = g.unlike(l, s.Standing)
