@@ -176,7 +176,7 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 		return nil, err
 	}
 	if err = j.checkRuns(ctx); err == nil {
-		err = plan.AddWarmUps()
+		err = launcher.AsUsage(plan.AddWarmUps())
 	}
 	if err == nil {
 		err = j.fitRounds()

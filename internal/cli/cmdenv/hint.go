@@ -42,6 +42,7 @@ var Remedies = [usererr.Count]string{
 	usererr.GiveTarget:          "pass it with --require",
 	usererr.AllowOverload:       "give that duration with --duration, or pass --allow overload",
 	usererr.ChangeTimeout:       "to limit the time of a request, pass --timeout",
+	usererr.ChooseWarmUp:        "to keep the plugin as it is, choose a warm-up with --warmup",
 	usererr.LimitPods:           "set the pods' limits with --kube-patch",
 	usererr.RunThrough:          "run ",
 

@@ -32,15 +32,11 @@ func (r PlannedRun) HasFaults() bool {
 func (r PlannedRun) CheckFeatures(plugin protocol.Description) error {
 	for _, feature := range r.Load.Features() {
 		if !slices.Contains(plugin.LoadFeatures, feature) {
-			return r.lacksFeature(plugin, feature)
+			return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK",
+				r.Workload, feature, plugin.EngineName())}
 		}
 	}
 	return nil
-}
-
-func (r PlannedRun) lacksFeature(plugin protocol.Description, feature load.Feature) error {
-	return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK",
-		r.Workload, feature, plugin.EngineName())}
 }
 
 // PlannedRun is a planned run together with its workload.

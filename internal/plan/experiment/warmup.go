@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -53,7 +55,9 @@ func (p *Plan) AddWarmUps() error {
 				run.ClusterWarmUp = plugin.MinWarmUp
 			}
 			if run.WarmsUpCluster() && !slices.Contains(plugin.LoadFeatures, load.FeatureFullSpeed) {
-				return run.lacksFeature(plugin, load.FeatureFullSpeed)
+				reason := fmt.Sprintf("the default warm-up of %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK",
+					run.Store, load.FeatureFullSpeed, plugin.EngineName())
+				return usererr.With(usererr.ChooseWarmUp, &Refused{reason})
 			}
 			warmsUp = warmsUp || run.WarmsUpCluster()
 			usesExisting = usesExisting || len(run.Endpoints) > 0

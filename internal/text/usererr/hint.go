@@ -44,6 +44,7 @@ const (
 	GiveTarget
 	AllowOverload
 	ChangeTimeout // of the clients' requests
+	ChooseWarmUp
 	LimitPods
 	RunThrough // the value is the start of a command line that runs benchctl with the permissions that it lacks
 
