@@ -6,6 +6,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file has the families of tests for stores that are compared setup by setup.
@@ -24,7 +26,7 @@ func groupByPair(cells []Compared) map[sidePair][]Compared {
 
 // judgeBySetup sets BySetup if the sides allow that. It judges the rows that decide between the stores, adds to the
 // table those that it lacks, and returns their pairs.
-func (d *Differences) judgeBySetup() (judged []Compared) {
+func (d *Differences) judgeBySetup() []Compared {
 	if !d.comparesSetups() {
 		return nil
 	}
@@ -46,16 +48,24 @@ func (d *Differences) judgeBySetup() (judged []Compared) {
 		}
 	}
 	main := PairsOf(g.Main.Results)
-	judged = slices.Concat(main, others)
+	families := selection.Partition(main, Compared.spansExperiments) // for the same reason as in judgeUngated
+	for _, family := range families {
+		isOwn := func(c Compared) bool { return len(families) == 1 || c.spansExperiments() == family[0].spansExperiments() }
+		judgeSetups(family, moreslices.Filter(others, isOwn))
+	}
+	return slices.Concat(main, others)
+}
+
+// judgeSetups judges the pairs of the main setup and of the others at one error rate.
+func judgeSetups(main, others []Compared) {
 	if !slices.ContainsFunc(main, hasRoundRatios) {
 		judgeMainFirst(main, others)
-		return judged
+		return
 	}
-	for _, cells := range groupByPair(judged) {
+	for _, cells := range groupByPair(slices.Concat(main, others)) {
 		shareNoise(cells)
 	}
 	judgeLeaders(main, others)
-	return judged
 }
 
 // judgeMainFirst judges the main setup as if there were no other. In the other setups, two stores are tested at a much

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Incomparable returns UnequalGuarantees, DifferentTransports, SetBy or "reserved memory" if the cell's side
@@ -121,8 +122,32 @@ func (c Cell) TooFew() string {
 	return fmt.Sprintf("too few %s: %d of %d needed", noun, min(c.Difference.A, c.Difference.B), c.Difference.Needed)
 }
 
-// judgeUngated judges cells of one workload that have no threshold. They must have shared their noise.
+// judgeUngated judges cells of one workload that have no threshold. They must have shared their noise. Pairs from
+// separate experiments are corrected by themselves, so that a store that is measured later changes no earlier verdict.
 func judgeUngated(cells []Compared) {
+	for _, family := range selection.Partition(cells, Compared.spansExperiments) {
+		judgeByRole(family)
+	}
+}
+
+// spansExperiments reports whether no experiment has measured both sides of the cell.
+func (c Compared) spansExperiments() bool {
+	experimentsOf := func(side int) (ids []int64) {
+		for _, r := range c.RowsOf(side) {
+			if r.ComparedRun != nil && !slices.Contains(ids, r.Experiment) {
+				ids = append(ids, r.Experiment)
+			}
+		}
+		return ids
+	}
+	own := experimentsOf(c.Side)
+	others := experimentsOf(c.Versus)
+	isShared := func(id int64) bool { return slices.Contains(others, id) }
+	return own != nil && others != nil && !slices.ContainsFunc(own, isShared)
+}
+
+// judgeByRole judges the primary results and the others as two families.
+func judgeByRole(cells []Compared) {
 	var primary, others []Compared
 	for _, c := range cells {
 		switch {
