@@ -77,9 +77,13 @@ func (p Printer) review(c *concluded.Comparison) document.Block {
 	r := c.Review
 	doubts := tables.ShortList(condition.ReviewDoubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))
+	var headline document.Sentences
+	if r.Finding != "" {
+		headline = document.Sentences{r.Finding}
+	}
 	opening := document.Compact{
 		document.Paragraph(r.Recommendation),
-		document.Sentences{r.Finding},
+		headline,
 		failover,
 		document.Paragraph(r.Caveat),
 		document.Warnings(doubts...),

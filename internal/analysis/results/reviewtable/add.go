@@ -71,7 +71,10 @@ func (c *reviewChoice) addTo(ctx context.Context, r *results.Result, q results.Q
 	if err != nil {
 		return err
 	}
-	b.shareRows()
+	err = b.shareRows(func(e *reviewedExperiment) error { return e.readAlone(ctx, c.from, q) })
+	if err != nil {
+		return err
+	}
 	if !slices.ContainsFunc(chosen, (*reviewedExperiment).leads) && b.countQuestions() < 2 && b.Sources[0].SharesRows == nil {
 		return nil
 	}

@@ -154,6 +154,7 @@ func markInvalid(cells []scorecard.Cell, distrusted []int) {
 func removeRanks(cells []scorecard.Cell) {
 	for i := range cells {
 		cells[i].Best = false
+		cells[i].BestOfAlike = false
 		cells[i].Lead = ""
 		cells[i].Undecided = ""
 	}

@@ -11,6 +11,11 @@ import (
 
 // ReviewOfExperiments returns the review of some experiments without an archive. Each comparison has the runs of one, or of sizings that share their rows.
 func ReviewOfExperiments(all ...*concluded.Comparison) *concluded.Review {
+	return ReviewWithJointAnswer(all[0].With(nil), all...)
+}
+
+// ReviewWithJointAnswer is like ReviewOfExperiments. `joint` has the runs of all experiments.
+func ReviewWithJointAnswer(joint *concluded.Comparison, all ...*concluded.Comparison) *concluded.Review {
 	var chosen []*reviewedExperiment
 	for _, c := range all {
 		e := &reviewedExperiment{own: &results.Result{Comparison: c}, sizing: c.Workloads[0].AboutSizing(), joined: slices.Sorted(maps.Keys(c.SelectedOf()))}
@@ -23,7 +28,13 @@ func ReviewOfExperiments(all ...*concluded.Comparison) *concluded.Review {
 	}
 	b := reviewBuilder{Review: &concluded.Review{}}
 	b.addExperiments(chosen, storename.Sides{})
-	b.shareRows()
+	err := b.shareRows(func(e *reviewedExperiment) error {
+		e.own = &results.Result{Comparison: joint}
+		return nil
+	})
+	if err != nil {
+		panic(err)
+	}
 	b.finish()
 	return b.Review
 }

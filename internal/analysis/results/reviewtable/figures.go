@@ -56,9 +56,13 @@ func (r questionRows) addFigures() {
 }
 
 func (r questionRows) addFigure(m comparison.RunMetric, parts []comparison.Part) {
-	for i, part := range parts[:min(len(parts), maxParts)] {
+	main := r.mainPart(m, parts)
+	for i, part := range parts {
+		if i >= maxParts && i != main {
+			continue
+		}
 		cells := map[int]scorecard.Cell{}
-		result := finding.SetupResult{Case: r.caseOf(m, part), Estimates: make([]stats.Estimate, len(r.claim.Stores))}
+		result := finding.SetupResult{Case: r.caseOf(m, part, r.part.series), Estimates: make([]stats.Estimate, len(r.claim.Stores))}
 		for _, series := range r.part.series {
 			cell := scorecard.ResultCell(series, m, part)
 			column := r.part.columns[series.Store]
@@ -79,11 +83,31 @@ func (r questionRows) addFigure(m comparison.RunMetric, parts []comparison.Part)
 			name = metric.Of(m.Name).Heading
 		}
 		detail := secondary
-		if i == 0 {
+		if i == main {
 			detail = essential
 		}
 		r.addMeasured(detail, name, "", m, []comparison.Part{part}, cells)
 	}
+}
+
+// mainPart returns the index of the part whose row every slide keeps. Of faults and phases, it is the one with the worst
+// result, because a mild one would mislead by itself.
+func (r questionRows) mainPart(m comparison.RunMetric, parts []comparison.Part) (main int) {
+	if !m.Fault && !m.Phase {
+		return 0
+	}
+	worst := absent
+	for i, part := range parts {
+		for _, series := range r.part.series {
+			cell := scorecard.ResultCell(series, m, part)
+			isResult := cell.State == scorecard.Measured || cell.State == scorecard.Failed
+			if isResult && worseFirst(cell, worst, m.Better) < 0 {
+				worst = cell
+				main = i
+			}
+		}
+	}
+	return main
 }
 
 // standsAlone reports whether the rows have other series, none of which is like for like with this one.
@@ -98,14 +122,14 @@ func (r questionRows) standsAlone(series *comparison.Series) bool {
 	return len(r.part.series) > 1 && !slices.ContainsFunc(r.part.series, isAlike)
 }
 
-// caseOf returns the summary's ranking of the rows' series in a part, or nil.
-func (r questionRows) caseOf(m comparison.RunMetric, part comparison.Part) *finding.Case {
+// caseOf returns the summary's ranking of some series in a part, or nil.
+func (r questionRows) caseOf(m comparison.RunMetric, part comparison.Part, ranked []*comparison.Series) *finding.Case {
 	for _, ranking := range r.summary.Ranking {
 		differs := func(series *comparison.Series) bool {
 			return !slices.EqualFunc(r.summary.Keys, ranking.Values, func(key, value string) bool { return series.Rows[0].Value(key) == value })
 		}
 		isOwn := ranking.Row.Part() == part.Key() && r.summary.MetricOf(ranking).Name == m.Name
-		if isOwn && r.ranksStores() && !slices.ContainsFunc(r.part.series, differs) {
+		if isOwn && r.ranksStores() && !slices.ContainsFunc(ranked, differs) {
 			return &summary.PlainCases([]summary.Ranking{ranking})[0]
 		}
 	}
@@ -161,7 +185,8 @@ func (r questionRows) addSetup(setup finding.NamedSetup, settings string, shared
 
 func (r questionRows) addResults(detail int, setup finding.NamedSetup, settings string) {
 	m := r.summary.Metric
-	if len(setup.Results) == 1 && setup.Results[0].Combined && r.withSameQuestion() != nil { // the operations may agree in only one experiment
+	sharesRows := len(r.part.Experiments) > 1 || r.withSameQuestion() != nil
+	if len(setup.Results) == 1 && setup.Results[0].Combined && sharesRows { // the operations may agree in only one experiment
 		setup.Results = r.resultsByUnit(setup.Series)
 	}
 	for _, result := range setup.Results {
@@ -212,20 +237,20 @@ func (r questionRows) joinsRanking() bool {
 	return len(r.part.series) == 1 && slices.ContainsFunc(r.withSameQuestion(), func(other *reviewPart) bool { return len(setupsOf(other.Workload).All) > 0 })
 }
 
-// resultsByUnit returns the figures that a ranking by setup has, without ranking them. `names` has a series for each store.
+// resultsByUnit returns the figures that a ranking by setup has, without combining them. `names` has a series for each store.
 func (r questionRows) resultsByUnit(names []string) (results []finding.SetupResult) {
 	w := r.part.Workload.Basis()
 	units := difference.UnitsOf(w.Workload, r.summary.Metric)
+	named := moreslices.Filter(w.Series, func(series *comparison.Series) bool { return slices.Contains(names, series.Name) })
 	for _, unit := range units {
 		result := finding.SetupResult{Operations: unit, Name: format.If(len(units) > 1, unit[0].Phase), Estimates: make([]stats.Estimate, len(names))}
 		if len(unit) == 1 {
-			result.Name = summary.RowName(w.Workload, comparison.Part{Phase: unit[0].Phase, Op: unit[0].Op, Name: unit[0].Name})
+			part := comparison.Part{Phase: unit[0].Phase, Op: unit[0].Op, Name: unit[0].Name}
+			result.Name = summary.RowName(w.Workload, part)
+			result.Case = r.caseOf(r.summary.Metric, part, named)
 		}
-		for _, series := range w.Series {
-			store := slices.Index(names, series.Name)
-			if store >= 0 {
-				result.Estimates[store] = r.summary.Metric.Estimate(unit.RowsIn(series))
-			}
+		for _, series := range named {
+			result.Estimates[slices.Index(names, series.Name)] = r.summary.Metric.Estimate(unit.RowsIn(series))
 		}
 		results = append(results, result)
 	}
@@ -279,6 +304,7 @@ func (r questionRows) ranked(cell scorecard.Cell, m comparison.RunMetric, result
 	default:
 		leadsAll := len(c.Rivals) == len(r.part.columns)-1
 		cell.Best = leadsAll && !cell.Invalid
+		cell.BestOfAlike = len(c.Rivals)+len(c.Outsiders) == len(r.part.columns)-1 && !cell.Invalid
 		next := c.Rivals[0]
 		if !next.Ratio.Known() {
 			break

@@ -30,12 +30,15 @@ func (b *reviewBuilder) addFinding() {
 	if i < 0 {
 		i = slices.IndexFunc(speakers, func(p *reviewPart) bool { return p.judged })
 	}
-	if len(speakers) == 1 {
+	if len(speakers) == 1 && speakers[0].SharesRows == nil {
 		i = 0
 	}
+	joint := slices.IndexFunc(b.parts, func(p *reviewPart) bool { return p.jointFinding != "" })
 	b.Finding = b.stateDistrust()
 	switch {
 	case b.Finding != "":
+	case i < 0 && joint >= 0 && b.countQuestions() == 1:
+		b.Finding = b.parts[joint].jointFinding
 	case i < 0:
 		b.Finding = b.countLeads()
 	case speakers[i].SharesRows != nil:
@@ -90,16 +93,21 @@ func (b *reviewBuilder) stateSharedTargets(p *reviewPart) string {
 	return ""
 }
 
-// countLeads says in how many questions each store is the best in every ranked row.
+// countLeads says in how many questions each store is the best of the like-for-like cells in every ranked row.
 func (b *reviewBuilder) countLeads() string {
 	leads := make([]int, len(b.Columns))
+	scope := ""
 	for _, p := range b.parts {
 		rows := moreslices.Filter(b.Rows, func(row scorecard.Row) bool {
 			return row.Experiment == p.Experiment && p.Workload != nil && row.Ref == p.Workload.Ref() && row.Metric != "" && row.Detail <= decisive
 		})
 		for column := range b.Columns {
-			if len(rows) > 0 && !slices.ContainsFunc(rows, func(row scorecard.Row) bool { return !row.Cells[column].Best }) {
-				leads[column]++
+			if len(rows) == 0 || slices.ContainsFunc(rows, func(row scorecard.Row) bool { return !row.Cells[column].BestOfAlike }) {
+				continue
+			}
+			leads[column]++
+			if slices.ContainsFunc(rows, func(row scorecard.Row) bool { return !row.Cells[column].Best }) {
+				scope = "Among like-for-like stores, "
 			}
 		}
 	}
@@ -115,13 +123,12 @@ func (b *reviewBuilder) countLeads() string {
 		leads[column] = 0
 	}
 	if clauses == nil {
-		ranked := !slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return p.SharesRows != nil })
-		if len(b.Columns) > 1 && ranked {
+		if len(b.Columns) > 1 && !b.hasRanges() {
 			return "No store has a clear lead over all others."
 		}
 		return ""
 	}
-	return strings.Join(clauses, ", ") + "."
+	return scope + strings.Join(clauses, ", ") + "."
 }
 
 // stateFinding returns the sentence on the rows of one source.

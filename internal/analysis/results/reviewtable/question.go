@@ -162,7 +162,8 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 		r.addFigures()
 	}
 	r.addVariants()
-	if first < len(b.Rows) {
+	isEssential := func(row scorecard.Row) bool { return row.Detail == essential }
+	if first < len(b.Rows) && !slices.ContainsFunc(b.Rows[first:], isEssential) {
 		b.Rows[first].Detail = essential
 	}
 	r.addDoubts()

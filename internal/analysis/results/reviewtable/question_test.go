@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -167,5 +168,29 @@ func TestAnUnlistedTableTakesTheNewestComparisonOfEachQuestion(t *testing.T) {
 	listed := idsOf(c.inTypedOrder(typed))
 	if !slices.Equal(listed[:3], []int64{4, 7, 1}) {
 		t.Errorf("the listed order is %v", listed)
+	}
+}
+
+func TestTheWorstFaultHasTheRowThatEverySlideKeeps(t *testing.T) {
+	d, err := workloads.Find("lease-survival")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for worst := range 3 {
+		records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: []string{"a", "b"}, Repeats: 1}, 1)
+		for _, r := range records {
+			for _, fault := range r.Faults {
+				fault.Recovery.Outage = time.Second
+			}
+			if len(r.Faults) > worst {
+				r.Faults[worst].Recovery.Outage = 3 * time.Second
+			}
+		}
+		_, rows, _ := speedViews(t, records)
+		for i, row := range rows[:3] {
+			if (row.Detail <= scorecard.Decisive) != (i == worst) {
+				t.Errorf("fault %d is the worst, but %s has %s and the detail %d", worst, row.Name, row.Cells[0].Text, row.Detail)
+			}
+		}
 	}
 }

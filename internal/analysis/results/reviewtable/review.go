@@ -21,7 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
-// A cell has the same value as in its experiment's own answer. The table judges nothing.
+// A cell has the same value as in its experiment's own answer. The table judges nothing: the ranks of a row that
+// experiments share are those of their joint answer.
 
 // reviewBuilder collects the rows of a review. All columns are known before the first row.
 type reviewBuilder struct {
@@ -42,6 +43,7 @@ type reviewPart struct {
 	series       []*comparison.Series      // of a comparison's main setup
 	inCells      []cellResult
 	finding      string
+	jointFinding string                    // on all experiments that share its rows, if they were ranked together
 	judged       bool                      // the finding says who meets a target
 	decides      string                    // the question of the rows behind the finding
 	meets        map[int]sizing.StepResult // by column, for a sizing
@@ -332,8 +334,7 @@ func (b *reviewBuilder) sortColumns(typed storename.Sides) {
 // finish adds all that depends on the complete rows.
 func (b *reviewBuilder) finish() {
 	b.markUnsupported()
-	isRange := func(c scorecard.Cell) bool { return c.Results != nil }
-	if slices.ContainsFunc(b.Rows, func(row scorecard.Row) bool { return slices.ContainsFunc(row.Cells, isRange) }) {
+	if b.hasRanges() {
 		b.note("a range covers several experiments, and has their worst valid verdict")
 	}
 	b.addDoubts()
@@ -341,6 +342,11 @@ func (b *reviewBuilder) finish() {
 	b.addFeatures()
 	b.Title = b.askOfColumns()
 	b.Command = b.commandForOtherRows()
+}
+
+func (b *reviewBuilder) hasRanges() bool {
+	hasResults := func(c scorecard.Cell) bool { return c.Results != nil }
+	return slices.ContainsFunc(b.Rows, func(row scorecard.Row) bool { return slices.ContainsFunc(row.Cells, hasResults) })
 }
 
 // askOfColumns returns a question such as "etcd or ZooKeeper?", or the name of the only column.

@@ -24,6 +24,7 @@ type sharedRow struct {
 	subject       string
 	results       [][]experimentCell // by column
 	isShared      bool
+	joint         []scorecard.Cell // by column, as the joint answer of the experiments has them; nil if that lacks the row
 }
 
 // experimentCell is a cell as its own experiment has it.
@@ -39,8 +40,8 @@ type sharedHeading struct {
 }
 
 // shareRows joins the rows in the order of the experiments, so that the order of a list only moves whole questions.
-// Where equal headings remain, they name their experiments.
-func (b *reviewBuilder) shareRows() {
+// Where equal headings remain, they name their experiments. `read` sets the result of some selected runs.
+func (b *reviewBuilder) shareRows(read func(*reviewedExperiment) error) error {
 	olderFirst := func(x, y *reviewPart) int { return cmp.Compare(x.Experiment, y.Experiment) }
 	var headings []*sharedHeading
 	headingOf := map[*reviewPart]*sharedHeading{}
@@ -53,6 +54,12 @@ func (b *reviewBuilder) shareRows() {
 		}
 		headings[i].add(p, rows)
 		headingOf[p] = headings[i]
+	}
+	for _, h := range headings {
+		err := b.rankTogether(h, read)
+		if err != nil {
+			return err
+		}
 	}
 	b.Rows = nil
 	var sources [][]int64 // by row
@@ -70,6 +77,7 @@ func (b *reviewBuilder) shareRows() {
 			b.Rows[i].SetConditions(append(slices.Clone(row.Facts), finding.NameExperiments(sources[i])))
 		}
 	}
+	return nil
 }
 
 // ownRows prepares the rows of a source for sharing.
@@ -228,20 +236,15 @@ func (h *sharedHeading) commonFacts() (common []string) {
 	return common
 }
 
-// joinCells returns the cells of a row with several experiments. Nothing has ranked those against each other, so no
-// cell is the best. A lead within the first experiment stays, unless the row has a range.
+// joinCells returns the cells of a row with several experiments.
 func (r *sharedRow) joinCells() (cells []scorecard.Cell) {
-	hasRange := slices.ContainsFunc(r.results, func(own []experimentCell) bool { return len(own) > 1 })
-	for column, own := range r.results {
-		cell := joinResults(own, r.Better)
-		keepsLead := !hasRange && own != nil && own[0].Cell == r.Cells[column]
-		cell.Lead = format.If(keepsLead && cell.Lead != "", cell.LeadOverNext)
-		cell.Best = false
-		cell.Undecided = ""
-		cells = append(cells, cell)
+	for _, own := range r.results {
+		cells = append(cells, joinResults(own, r.Better))
 	}
+	removeRanks(cells)
 	if r.Metric != "" {
 		r.markUnlike(cells)
+		r.rank(cells)
 	}
 	return cells
 }

@@ -46,7 +46,10 @@ func tableOfMeasured(t *testing.T, m comparison.Measured) *concluded.Review {
 	b := reviewBuilder{Review: &concluded.Review{}}
 	var typed storename.Sides
 	b.addExperiments([]*reviewedExperiment{e}, typed)
-	b.shareRows()
+	err = b.shareRows(nil) // one experiment shares no row
+	if err != nil {
+		t.Fatal(err)
+	}
 	b.finish()
 	return b.Review
 }

@@ -21,6 +21,8 @@ type Cell struct {
 	Estimate stats.Estimate
 	// Best is set if the cell is clearly better than all others of its row.
 	Best bool
+	// BestOfAlike is like Best, but disregards the cells that are not like for like with this one.
+	BestOfAlike bool
 	// Lead is the factor by which the best cell is ahead of the next, such as "1.9×". If the cell
 	// was not ranked against all other stores of its experiment, it is not best, and Lead names the next, as in "1.9× vs etcd".
 	Lead string
@@ -57,6 +59,7 @@ func (c Cell) Marked(marks comparison.Marks) Cell {
 	c.Marks = c.Marks.Join(marks)
 	c.Invalid = c.State == Measured && c.Marks.Has(comparison.Invalid)
 	c.Best = c.Best && !c.Invalid
+	c.BestOfAlike = c.BestOfAlike && !c.Invalid
 	c.Incomparable = format.If(c.Marks.Has(comparison.Unlike), comparison.Unlike.String())
 	if c.Caution == "" && c.Marks.Has(comparison.Failing) && !c.Marks.VoidsLead {
 		c.Caution = warning.OperationsFailed.Code
