@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -75,6 +76,7 @@ func fitResults(r *concluded.Review) (_ chart.Figure, omitted []scorecard.Row) {
 		mayShorten := !shortened && finest <= scorecard.Decisive
 		if mayShorten || finest == 0 || len(rows) <= rowLimit { // otherwise, the slow layout would decide nothing
 			f := describedTable(r, rows)
+			noteOmitted(&f, omitted)
 			fits := len(f.Pictures()) == 1
 			if !fits && mayShorten {
 				rows = scorecard.WithShortLoads(rows)
@@ -103,6 +105,14 @@ func fitResults(r *concluded.Review) (_ chart.Figure, omitted []scorecard.Row) {
 	}
 }
 
+// noteOmitted counts the omitted rows of comparisons, because the others would seem to be all results of their questions.
+func noteOmitted(f *chart.Figure, omitted []scorecard.Row) {
+	results := moreslices.Filter(omitted, func(row scorecard.Row) bool { return row.Metric != "" })
+	if len(results) > 0 {
+		f.Notes = append(f.Notes, "The report has "+format.Count(len(results), "more result")+".")
+	}
+}
+
 // describedTable returns the first slide with some rows.
 func describedTable(r *concluded.Review, rows []scorecard.Row) chart.Figure {
 	f := tableFigure(r, rows)
@@ -126,7 +136,10 @@ func describedTable(r *concluded.Review, rows []scorecard.Row) chart.Figure {
 	return f
 }
 
-// addDoubts gives the red line to all violations and the first invalid result, and a mark to the next doubt. It counts the
+// maxDoubts is the number of doubts that a footer states with their reasons.
+const maxDoubts = 2
+
+// addDoubts gives the red line to all violations and the first invalid result, and a mark to the next doubts. It counts the
 // rest, because the cells have their own marks.
 func addDoubts(f *chart.Figure, r *concluded.Review) {
 	var distrust []string
@@ -146,11 +159,9 @@ func addDoubts(f *chart.Figure, r *concluded.Review) {
 		f.Warnings = []string{"the values in bold are invalid (" + r.Cause + ")"}
 	}
 	doubts := slices.DeleteFunc(append(slices.Clone(r.Doubts), r.Caveat), func(text string) bool { return text == "" || slices.Contains(distrust, text) })
-	if len(doubts) > 0 {
-		f.Notes = append(f.Notes, doubts[0])
-	}
-	if len(doubts) > 1 {
-		f.Notes = append(f.Notes, "The report has "+format.Count(len(doubts)-1, "more doubt")+".")
+	f.Notes = append(f.Notes, doubts[:min(len(doubts), maxDoubts)]...)
+	if len(doubts) > maxDoubts {
+		f.Notes = append(f.Notes, "The report has "+format.Count(len(doubts)-maxDoubts, "more doubt")+".")
 	}
 	for _, failures := range condition.ReviewFailures(r) {
 		f.SlideFooter = append(f.SlideFooter, failures.Remedies())

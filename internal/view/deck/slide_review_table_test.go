@@ -45,3 +45,17 @@ func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
 		}
 	}
 }
+
+func TestAShortenedTableSaysSoAndKeepsTheReasonsOfItsDoubts(t *testing.T) {
+	for rows, shortened := range map[int]bool{2: false, 2 * maxRows: true} {
+		r := &concluded.Review{Columns: []scorecard.Column{{Name: "a"}}, Doubts: []string{"The guarantees differ.", "The timeouts differ."}}
+		for i := range rows {
+			cells := []scorecard.Cell{{State: scorecard.Measured, Text: "1"}}
+			r.Rows = append(r.Rows, scorecard.Row{Experiment: 1, Name: "row", Metric: "outage", Detail: i, Cells: cells})
+		}
+		f, omitted := fitResults(r)
+		if (omitted != nil) != shortened || (len(f.Notes) > 2) != shortened || !slices.Equal(f.Notes[:2], r.Doubts) {
+			t.Errorf("%d rows: %d are omitted, and the notes are %q", rows, len(omitted), f.Notes)
+		}
+	}
+}
