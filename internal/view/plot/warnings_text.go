@@ -132,6 +132,9 @@ func (t topic) sentence(drawn *concluded.Workload, caveats []comparison.Caveat) 
 	case warning.KindOf(worst.Warning).Predicate:
 		return withSubject(drawn, affected, message) + "."
 	case kind == warning.NotRecovered, worst.Runs > 0 && len(affected) > 0 && len(affected) < len(drawn.Series):
+		if len(affected) > 1 && worst.Numbers != nil && briefMessages[kind] == "" { // the numbers are those of one series
+			message += " (in the worst run)"
+		}
 		return "For " + who + ": " + message + "."
 	case kind == nil || strings.HasPrefix(kind.Template, "{"): // it may begin with a store's name, which keeps its case
 		return message + "."
