@@ -39,7 +39,8 @@ func readManifest(dir string) (manifest, error) {
 	if err != nil || len(text) == 0 {
 		return nil, err
 	}
-	entries, ok := strings.CutPrefix(string(text), header)
+	lines := strings.ReplaceAll(string(text), "\r\n", "\n") // Git may have changed the line endings
+	entries, ok := strings.CutPrefix(lines, header)
 	if !ok {
 		return nil, fmt.Errorf("%s was not written by benchctl", path)
 	}

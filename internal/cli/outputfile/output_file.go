@@ -7,6 +7,7 @@
 package outputfile
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -123,7 +124,8 @@ func Checksum(write func(io.Writer) error) (string, error) {
 	return hex.EncodeToString(hash.Sum(nil)), err
 }
 
-// checksumOfFile returns false unless path is a readable regular file.
+// checksumOfFile returns false unless path is a readable regular file. It ignores the carriage returns that
+// Git may have added to a text file.
 func checksumOfFile(path string) (string, bool) {
 	if !isRegular(path) {
 		return "", false
@@ -134,10 +136,22 @@ func checksumOfFile(path string) (string, bool) {
 	}
 	defer file.Close()
 	sum, err := Checksum(func(w io.Writer) error {
+		if slices.Contains(textExtensions, filepath.Ext(path)) {
+			w = withoutCarriageReturns{w}
+		}
 		_, err := io.Copy(w, file)
 		return err
 	})
 	return sum, err == nil
+}
+
+var textExtensions = []string{".html", ".md", ".svg", ".txt"}
+
+type withoutCarriageReturns struct{ to io.Writer }
+
+func (w withoutCarriageReturns) Write(text []byte) (int, error) {
+	_, err := w.to.Write(bytes.ReplaceAll(text, []byte("\r"), nil))
+	return len(text), err
 }
 
 // alternative returns the nth name to try for a file. The name 0 is path itself.

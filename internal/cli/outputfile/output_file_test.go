@@ -1,10 +1,12 @@
 package outputfile
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -153,5 +155,39 @@ func TestUnlistedFiles(t *testing.T) {
 				t.Errorf("own: %t, want %t", got, c.own)
 			}
 		})
+	}
+}
+
+func TestFilesStayOwnWithWindowsLineEndings(t *testing.T) {
+	dir := t.TempDir()
+	outdated := write(t, filepath.Join(dir, "features.svg"), "a\nb\n")
+	edited := write(t, filepath.Join(dir, "method.svg"), "a\nb\n")
+	testenv.Must(t, MarkReport(outdated, false))
+	testenv.Must(t, MarkReport(edited, false))
+	testenv.Must(t, os.WriteFile(edited, []byte("a\nc\n"), 0o600))
+	for _, path := range []string{outdated, edited, filepath.Join(dir, Manifest)} {
+		text, err := os.ReadFile(path)
+		testenv.Must(t, err)
+		testenv.Must(t, os.WriteFile(path, bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n")), 0o600))
+	}
+	kept, err := RemoveOutdated([]string{dir}, nil)
+	testenv.Must(t, err)
+	if exists(outdated) || !slices.Equal(kept, []string{edited}) {
+		t.Errorf("the outdated file exists: %t; kept %q", exists(outdated), kept)
+	}
+}
+
+func TestAnAuthorsSlidesAreKnownWhileTheyExist(t *testing.T) {
+	dir := t.TempDir()
+	path := write(t, filepath.Join(dir, "slides.pdf"), "deck")
+	for _, authored := range []bool{false, true, false, true} {
+		testenv.Must(t, MarkReport(path, authored))
+		if got := HasAuthoredFiles(dir); got != authored {
+			t.Errorf("got %t, want %t", got, authored)
+		}
+	}
+	testenv.Must(t, os.Remove(path))
+	if HasAuthoredFiles(dir) {
+		t.Error("a removed file counts")
 	}
 }

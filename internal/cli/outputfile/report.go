@@ -13,6 +13,8 @@ const (
 	// ofReport precedes the name in a second entry for each file of a report. No file has such a name, so
 	// releases that do not know these entries keep them.
 	ofReport = "report/"
+	// ofAuthor likewise marks the files that were drawn from an author's Markdown.
+	ofAuthor = "author/"
 	// released takes the place of the checksum once a file is no longer a report's.
 	released = "-"
 )
@@ -25,13 +27,34 @@ func (m manifest) newest(name string) string {
 	return sums[len(sums)-1]
 }
 
-// MarkReport records that a report has written the file at path.
-func MarkReport(path string) error {
+// MarkReport records that a report has written the file at path, and whether it was drawn from an author's Markdown.
+func MarkReport(path string, authored bool) error {
 	sum, readable := checksumOfFile(path)
 	if !readable {
 		return nil
 	}
-	return record(filepath.Dir(path), ofReport+filepath.Base(path), sum)
+	dir, name := filepath.Split(path)
+	err := record(dir, ofReport+name, sum)
+	if err != nil {
+		return err
+	}
+	if authored {
+		return record(dir, ofAuthor+name, sum)
+	}
+	m, err := readManifest(dir)
+	if err != nil || m.newest(ofAuthor+name) == released {
+		return err
+	}
+	return record(dir, ofAuthor+name, released)
+}
+
+// HasAuthoredFiles reports whether some directories hold a file as it was drawn from an author's Markdown.
+func HasAuthoredFiles(dirs ...string) bool {
+	return slices.ContainsFunc(listedFiles(dirs), func(path string) bool {
+		m, _ := readManifest(filepath.Dir(path)) // it has just listed the file
+		sum, _ := checksumOfFile(path)
+		return sum == m.newest(ofAuthor+filepath.Base(path))
+	})
 }
 
 // RemoveOutdated removes the unedited files that a report wrote to some directories, apart from the current ones. It

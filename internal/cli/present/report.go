@@ -133,7 +133,7 @@ func RedrawReview(ctx context.Context, a *cmdenv.App, from *archive.Archive, e E
 	if err != nil {
 		return err
 	}
-	out := reportDirectory{app: a, dir: e.Dir}
+	out := reportDirectory{app: a, dir: e.Dir, authored: e.Review.Edited}
 	for _, image := range e.Review.Images() { // the author may have used a slide as a picture
 		out.written = append(out.written, out.path(image.Path))
 	}

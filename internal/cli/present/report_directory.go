@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
-	"github.com/benchctl/benchctl/internal/view/reviewfile"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
@@ -24,22 +23,23 @@ import (
 type reportDirectory struct {
 	app      *cmdenv.App
 	dir      string
+	authored bool // the files are drawn from an author's Markdown
 	written  []string
 	omitted  []string // the slides that do not apply
 	unlisted error    // why some file could not be listed as a report's
 }
 
-// DraftDirectory returns where to write a draft. If an author has edited the review in dir, that is a subdirectory.
+// DraftDirectory returns where to write a draft. If dir has an author's review or its slides, that is a subdirectory.
 func DraftDirectory(a *cmdenv.App, dir string) string {
 	free := dir
-	for n := 1; outputfile.HasEditedReview(free); n++ {
+	for n := 1; outputfile.HasEditedReview(free) || outputfile.HasAuthoredFiles(free, filepath.Join(free, slideDirectory)); n++ {
 		free = filepath.Join(dir, "draft")
 		if n > 1 {
 			free += "-" + strconv.Itoa(n)
 		}
 	}
 	if free != dir {
-		tables.WriteNotes(a.Stderr, "·", []string{filepath.Join(dir, reviewfile.Name) + " was edited, so the new draft goes to " + free})
+		tables.WriteNotes(a.Stderr, "·", []string{"the review in " + dir + " was edited, so the new draft goes to " + free})
 	}
 	return free
 }
@@ -91,7 +91,7 @@ func (d *reportDirectory) write(name string, content func(io.Writer) error) (str
 		return "", err
 	}
 	d.written = append(d.written, written)
-	err = outputfile.MarkReport(written)
+	err = outputfile.MarkReport(written, d.authored)
 	d.unlisted = cmp.Or(d.unlisted, err)
 	return path.Join(path.Dir(name), filepath.Base(written)), nil
 }

@@ -47,8 +47,8 @@ func newExecution(a *cmdenv.App, f *runFlags) *execution {
 	return e
 }
 
-// run executes a new experiment.
-func run(ctx context.Context, a *cmdenv.App, f *runFlags, spec experiment.Spec) error {
+// run executes a new experiment. It shows the warnings first, unless the spec is rejected.
+func run(ctx context.Context, a *cmdenv.App, f *runFlags, spec experiment.Spec, warnings ...string) error {
 	adapted := spec.Adapt()
 	if err := checkReport(a, adapted.Terms, f); err != nil {
 		return err
@@ -62,6 +62,9 @@ func run(ctx context.Context, a *cmdenv.App, f *runFlags, spec experiment.Spec) 
 		return err
 	}
 	defer job.Close()
+	for _, warning := range warnings {
+		e.runner.Warn(warning)
+	}
 	e.continuable = continuableSpec(job.Plan, adapted)
 	return e.execute(ctx, job)
 }

@@ -81,7 +81,7 @@ func rerun(ctx context.Context, a *cmdenv.App, f *runFlags, flags *pflag.FlagSet
 		return err
 	}
 	f.command = equivalentCommand(origin, spec, flags)
-	err = run(ctx, a, f, spec)
+	err = run(ctx, a, f, spec, warnOfNoVerdict(origin, spec, flags, a.ArchivePath)...)
 	if errors.Is(err, runner.ErrUnknownContext) {
 		return fmt.Errorf("%w: name one with --kube-context", err)
 	}
@@ -110,13 +110,17 @@ func readOrigin(ctx context.Context, a *cmdenv.App, argument string) (*runner.Or
 // rerunSpec returns the spec of an archived experiment with the flags applied.
 func (f *runFlags) rerunSpec(origin *runner.Origin, flags *pflag.FlagSet) (experiment.Spec, error) {
 	given := flags.Changed
-	spec, err := origin.Plan.Again(nextcommand.Typed(origin.Command))
+	typed := nextcommand.Typed(origin.Command)
+	spec, err := origin.Plan.Again(typed)
 	if err != nil {
 		return spec, fmt.Errorf("experiment %d: %w", origin.ID, err)
 	}
 	spec.RerunOf = &design.Origin{Experiment: origin.ID, UID: origin.UID}
 	if given("store") {
 		spec.RerunOf.AddsStores = slices.ContainsFunc(f.stores, func(store string) bool { return !slices.Contains(spec.Stores, store) })
+		if !slices.ContainsFunc(f.stores, func(store string) bool { return slices.Contains(spec.Stores, store) }) {
+			spec.InheritLabels(origin.Plan, typed) // the stores join the origin's comparison, which other labels would split
+		}
 		spec.ReplaceStores(f.stores)
 	} else {
 		spec.ReplaceStores(spec.Stores)
@@ -130,14 +134,27 @@ func (f *runFlags) rerunSpec(origin *runner.Origin, flags *pflag.FlagSet) (exper
 	if !given("reuse-clusters") {
 		f.reuse = spec.ReuseClusters
 	}
+	hadBudgetFlag := origin.Plan.HasBudgetOfFlag()
+	if hadBudgetFlag {
+		spec.Budget = 0 // as in `run`, the flag applies only if the other flags leave something to compare
+	}
 	spec, err = f.override(spec, given)
 	if err != nil {
 		return spec, err
+	}
+	switch {
+	case !hadBudgetFlag, given("budget"):
+	case !spec.LacksRivals():
+		spec.Budget = origin.Plan.Budget
+	case !typed("repeat") && !given("repeat"):
+		spec.Repeat = 0 // the archived number was only the budget's maximum
 	}
 	spec.TrimFairChoice()
 	if spec.Repeat == 0 && origin.Repeats > 1 && spec.Budget == 0 && spec.LacksRivals() {
 		spec.Repeat = origin.Repeats // it has no headline to decide, and one run would allow no verdict beside the others
 	}
+	_, err = experiment.NewPlan(spec.Adapt()) // [runner.Runner.Prepare] reports the errors that remain
+	spec, _ = spec.Unpair(err)
 	if suite := spec.Suite; suite != nil {
 		suite.Overridden = overriddenFlags(func(name string) bool { return given(name) || slices.Contains(suite.Overridden, name) })
 	}
@@ -208,10 +225,22 @@ func equivalentCommand(origin *runner.Origin, spec experiment.Spec, flags *pflag
 		}
 	}
 	if flags.Changed("store") && !flags.Changed("endpoints") && typed("endpoints") {
-		unset = []string{"endpoints"}
+		unset = append(unset, "endpoints")
 		endpoints := spec.Setups[0].Endpoints
 		for _, store := range slices.Sorted(maps.Keys(endpoints)) {
 			words = append(words, "--endpoints", store+"="+strings.Join(endpoints[store], ","))
+		}
+	}
+	if origin.Plan.Paired && !spec.Paired {
+		unset = append(unset, "paired")
+	}
+	if origin.Plan.Budget > 0 && spec.Budget == 0 {
+		unset = append(unset, "budget")
+	}
+	for _, name := range slices.Sorted(maps.Keys(spec.Labels)) {
+		label := name + "=" + spec.Labels[name]
+		if typed("label="+label) && !slices.Contains(words, label) {
+			words = append(words, "--label", label)
 		}
 	}
 	refs := origin.Plan.Workloads()

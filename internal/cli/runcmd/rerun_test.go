@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -180,6 +182,96 @@ func TestAStoreThatARerunAddsMustBeWarm(t *testing.T) {
 		}
 		if got := plan.NeedsWarmStores(); got != want {
 			t.Errorf("%s: got %t, want %t", store, got, want)
+		}
+	}
+}
+
+// comparedOrigin returns an experiment that has compared etcd and Consul with some flags.
+func comparedOrigin(t *testing.T, repeats int, args ...string) *runner.Origin {
+	t.Helper()
+	args = append([]string{"--store", "etcd,consul", "--nodes", "3"}, args...)
+	f, cmd := &runFlags{}, &cobra.Command{}
+	f.register(cmd)
+	testenv.Must(t, cmd.ParseFlags(args))
+	spec, err := f.spec("put-then-get", cmd.Flags().Changed)
+	testenv.Must(t, err)
+	plan, err := experiment.NewPlan(spec.Adapt())
+	testenv.Must(t, err)
+	origin := &runner.Origin{Plan: plan, Repeats: repeats}
+	origin.ID = 1
+	origin.Command = "benchctl run put-then-get " + strings.Join(args, " ")
+	return origin
+}
+
+func TestARerunKeepsABudgetFlagOnlyForAComparison(t *testing.T) {
+	origin := comparedOrigin(t, 3, "--budget", "70s")
+	for args, want := range map[string]struct {
+		repeat int
+		budget time.Duration
+	}{
+		"--store nats":            {3, 0},
+		"--store nats --repeat 8": {8, 0},
+		"--store nats,etcd":       {10, 70 * time.Second},
+		"--repeat 8":              {8, 70 * time.Second},
+	} {
+		spec, command := rerunOf(t, origin, strings.Fields(args)...)
+		_, err := experiment.NewPlan(spec.Adapt())
+		testenv.Must(t, err)
+		if spec.Repeat != want.repeat || spec.Budget != want.budget || strings.Contains(command, "--budget") != (want.budget > 0) {
+			t.Errorf("%s: %d repeats within %v, by %s; want %v", args, spec.Repeat, spec.Budget, command, want)
+		}
+	}
+}
+
+func TestARerunOfOneStoreIsNotPaired(t *testing.T) {
+	origin := comparedOrigin(t, 4, "--paired", "--repeat", "4")
+	for stores, want := range map[string]bool{"nats": false, "nats,etcd": true} {
+		spec, command := rerunOf(t, origin, "--store", stores)
+		if spec.Paired != want || strings.Contains(command, "--paired") != want {
+			t.Errorf("%s: paired is %t, by %s", stores, spec.Paired, command)
+		}
+	}
+}
+
+func TestOnlyAddedStoresInheritTheLabelsOfTheCommand(t *testing.T) {
+	origin := comparedOrigin(t, 3, "--label", "team=x")
+	for args, want := range map[string]string{
+		"--store nats":                "x",
+		"--store nats --label team=x": "x",
+		"--store nats --label team=y": "y",
+		"--store nats,etcd":           "",
+		"":                            "",
+	} {
+		spec, command := rerunOf(t, origin, strings.Fields(args)...)
+		if spec.Labels["team"] != want || strings.Count(command, "--label") != len(want) {
+			t.Errorf("%s: the labels are %v, by %s; want %q", args, spec.Labels, command, want)
+		}
+	}
+}
+
+func TestARerunForeseesThatAnAddedStoreGetsNoVerdict(t *testing.T) {
+	decided := comparedOrigin(t, 3)
+	for name, c := range map[string]struct {
+		origin  *runner.Origin
+		args    string
+		command string
+	}{
+		"three rounds":   {decided, "--store nats", "benchctl rerun 1 consul etcd nats"},
+		"nine repeats":   {decided, "--store nats --repeat 9 --seed 2", "benchctl rerun 1 consul etcd nats --seed 2"},
+		"thirty repeats": {decided, "--store nats --repeat 30", ""},
+		"together":       {decided, "--store nats,etcd,consul", ""},
+		"no new store":   {decided, "--store etcd", ""},
+		"a single run":   {comparedOrigin(t, 1, "--repeat", "1"), "--store nats", "benchctl rerun 1 consul etcd nats --repeat 6"},
+		"enough repeats": {comparedOrigin(t, 4, "--repeat", "4"), "--store nats", ""},
+	} {
+		f, cmd := &runFlags{}, &cobra.Command{}
+		f.register(cmd)
+		testenv.Must(t, cmd.ParseFlags(strings.Fields(c.args)))
+		spec, err := f.rerunSpec(c.origin, cmd.Flags())
+		testenv.Must(t, err)
+		got := strings.Join(warnOfNoVerdict(c.origin, spec, cmd.Flags(), "a.db"), "")
+		if (got == "") != (c.command == "") || got != "" && !strings.HasSuffix(got, c.command+" --archive a.db") {
+			t.Errorf("%s: got %q, want the command %q", name, got, c.command)
 		}
 	}
 }

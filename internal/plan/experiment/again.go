@@ -45,6 +45,22 @@ func (p *Plan) Again(typed func(flag string) bool) (Spec, error) {
 	return s, err
 }
 
+// HasBudgetOfFlag reports whether the plan's budget for a headline came from --budget, and not from a file or a default.
+func (p *Plan) HasBudgetOfFlag() bool {
+	file, err := readMethod(p.Source)
+	return err == nil && p.Budget > 0 && !p.SoftBudget && file.Budget == 0
+}
+
+// InheritLabels gives a spec from [Plan.Again] the labels of the plan's command, except for secrets.
+func (s *Spec) InheritLabels(p *Plan, typed func(flag string) bool) {
+	for name, value := range p.Labels {
+		label := setting{value: value}
+		if typed("label="+name+"="+value) && !label.isMasked() {
+			s.Labels[name] = value
+		}
+	}
+}
+
 // readMethod returns a spec with the settings of an experiment file that need none of its lists, or the defaults.
 func readMethod(source string) (Spec, error) {
 	r := &reading{File: &yamlfile.File{Holds: "an experiment"}, Spec: Defaults()}

@@ -216,6 +216,9 @@ func (p Panel) limits(place int, on scale) (rules []slide.Rule) {
 	return rules
 }
 
+// Label formats a value as it is printed beside a bar.
+func (u Unit) Label(value float64) string { return u.onSlide(stats.Estimate{Value: value}) }
+
 func (u Unit) onSlide(e stats.Estimate) string {
 	if u == Count && !endless(e) {
 		e.Value = format.ThreeDigits(e.Value)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/choosing/question"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -40,7 +41,7 @@ func (b *builder) describeRange(v panelValues, s *comparison.Series) string {
 		e := v.of(own)
 		if e.N > 0 && isFinite(e) {
 			invalid := marksOf(own, v.figure, v.part).Has(comparison.Invalid)
-			results = append(results, question.Result{Text: definitionOf(b.workload, v.figure).Unit.Format(e.Value), Value: &e.Value, Invalid: invalid})
+			results = append(results, resultBesideBar(definitionOf(b.workload, v.figure).Unit, e.Value, invalid))
 		}
 	}
 	switch {
@@ -50,6 +51,11 @@ func (b *builder) describeRange(v panelValues, s *comparison.Series) string {
 		return "range " + question.Range(results)
 	}
 	return "invalid repeat " + question.Range(results[1:])
+}
+
+// resultBesideBar rounds a result like the bar's own value, which could otherwise seem to lie outside its range.
+func resultBesideBar(unit metric.Unit, value float64, invalid bool) question.Result {
+	return question.Result{Text: LinearScale(unit).Unit.Label(value), Value: &value, Invalid: invalid}
 }
 
 // describeUnpooled returns the sentence that replaces the one on omitted runs, or "" if the chart still omits some.

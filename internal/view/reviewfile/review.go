@@ -19,6 +19,7 @@ type Review struct {
 	Sections []Section
 	Notes    []Block // the heading "Notes" and all that follows it
 	Origin   *Origin // nil if the file has none
+	Edited   bool    // the file is anything but an unchanged draft
 
 	NoteSections int // the number of headings after "Notes", which begin no slide
 }
