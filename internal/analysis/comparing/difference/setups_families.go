@@ -50,7 +50,9 @@ func (d *Differences) judgeBySetup() []Compared {
 	main := PairsOf(g.Main.Results)
 	families := selection.Partition(main, Compared.spansExperiments) // for the same reason as in judgeUngated
 	for _, family := range families {
-		isOwn := func(c Compared) bool { return len(families) == 1 || c.spansExperiments() == family[0].spansExperiments() }
+		isOwn := func(c Compared) bool {
+			return len(families) == 1 || c.spansExperiments() == family[0].spansExperiments()
+		}
 		judgeSetups(family, moreslices.Filter(others, isOwn))
 	}
 	return slices.Concat(main, others)
