@@ -39,6 +39,7 @@ func Parse(file []byte) (*Review, error) {
 	if err != nil {
 		return nil, err
 	}
+	source = frontMatter.ReplaceAllFunc(source, onlyLineEnds)
 	r := reader{source: source, names: map[ast.Node]string{}, red: map[ast.Node]bool{}, lines: map[ast.Node]int{}}
 	document := parser.New(parser.WithExtensions(extension.NewTableParser(), extension.NewStrikethroughParser())).Parse(source)
 	err = r.removeHTML(document)
@@ -55,7 +56,16 @@ func Parse(file []byte) (*Review, error) {
 		return nil, errors.New("there is no slide: begin each with a heading, such as `## Use etcd`")
 	}
 	r.finishSections()
+	r.review.Edited = !IsDraft(file)
 	return &r.review, nil
+}
+
+// frontMatter matches the YAML block with which a file for pandoc may begin. Markdown would take it for a heading.
+var frontMatter = regexp.MustCompile(`\A---[ \t\r]*\n[\w-]+:.*\n(?:.*\n)*?(?:---|\.\.\.)[ \t\r]*\n`)
+
+// onlyLineEnds removes a text, but keeps the numbers of the lines after it.
+func onlyLineEnds(text []byte) []byte {
+	return bytes.Repeat([]byte("\n"), bytes.Count(text, []byte("\n")))
 }
 
 // errorAt adds the line of a node to an error, unless that has a line.

@@ -103,6 +103,22 @@ func TestEachSectionIsASlide(t *testing.T) {
 	}
 }
 
+func TestFrontMatterIsNoSlide(t *testing.T) {
+	for text, want := range map[string][]int{
+		"---\ntitle: Mine\nauthor: me\n---\n\n# A\n\n---\n\n# B\n": {6, 10},
+		"---\r\ntitle: Mine\r\n...\r\n# A\r\n":                     {4},
+		"---\n# A\n\n---\n# B\n":                                   {2, 5},
+	} {
+		var lines []int
+		for _, s := range parsed(t, text).Sections {
+			lines = append(lines, s.Line)
+		}
+		if !slices.Equal(lines, want) {
+			t.Errorf("%q has slides in the lines %v, want %v", text, lines, want)
+		}
+	}
+}
+
 func TestWhatCannotBeDrawnHasItsLine(t *testing.T) {
 	for name, c := range map[string]struct {
 		text string
@@ -182,4 +198,11 @@ func FuzzParse(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestOnlyAnUnchangedDraftIsNotEdited(t *testing.T) {
+	draft := string(Origin{}.Sign("## One\n"))
+	if parsed(t, draft).Edited || !parsed(t, "## Mine\n"+draft).Edited || !parsed(t, "## Mine\n").Edited {
+		t.Error("a draft and an author's file are confused")
+	}
 }
