@@ -56,7 +56,7 @@ func (a *App) WriterFor(given string) FileWriter {
 
 // claim chooses the path for the content that write produces, and lists it as benchctl's own.
 func (a *App) claim(path string, write func(io.Writer) error) (string, error) {
-	sum, err := outputfile.Checksum(write)
+	sum, err := outputfile.Checksum(path, write)
 	if err != nil {
 		return "", fmt.Errorf("write %s: %w", path, err)
 	}

@@ -117,15 +117,19 @@ func remove(path string) error {
 	return os.Remove(path)
 }
 
-// Checksum returns the checksum of the content that write produces.
-func Checksum(write func(io.Writer) error) (string, error) {
+// Checksum returns the checksum of the content that write produces for a path. It ignores the carriage returns of a
+// text file, because Git may add or remove them.
+func Checksum(path string, write func(io.Writer) error) (string, error) {
 	hash := sha256.New()
-	err := write(hash)
+	var to io.Writer = hash
+	if slices.Contains(textExtensions, filepath.Ext(path)) {
+		to = withoutCarriageReturns{hash}
+	}
+	err := write(to)
 	return hex.EncodeToString(hash.Sum(nil)), err
 }
 
-// checksumOfFile returns false unless path is a readable regular file. It ignores the carriage returns that
-// Git may have added to a text file.
+// checksumOfFile returns false unless path is a readable regular file.
 func checksumOfFile(path string) (string, bool) {
 	if !isRegular(path) {
 		return "", false
@@ -135,10 +139,7 @@ func checksumOfFile(path string) (string, bool) {
 		return "", false
 	}
 	defer file.Close()
-	sum, err := Checksum(func(w io.Writer) error {
-		if slices.Contains(textExtensions, filepath.Ext(path)) {
-			w = withoutCarriageReturns{w}
-		}
+	sum, err := Checksum(path, func(w io.Writer) error {
 		_, err := io.Copy(w, file)
 		return err
 	})

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-func sumOf(text string) string {
-	sum, _ := Checksum(func(w io.Writer) error {
+func sumOf(path, text string) string {
+	sum, _ := Checksum(path, func(w io.Writer) error {
 		_, err := io.WriteString(w, text)
 		return err
 	})
@@ -23,10 +23,10 @@ func sumOf(text string) string {
 // write writes a file as benchctl does, and returns its path.
 func write(t *testing.T, path, text string) string {
 	t.Helper()
-	claim, err := Prepare(path, sumOf(text))
+	claim, err := Prepare(path, sumOf(path, text))
 	testenv.Must(t, err)
 	path = claim.Path
-	testenv.Must(t, Record(path, sumOf(text)))
+	testenv.Must(t, Record(path, sumOf(path, text)))
 	testenv.Must(t, os.WriteFile(path, []byte(text), 0o600))
 	return path
 }
@@ -36,7 +36,7 @@ func TestOwnFilesAreReplacedAndRemoved(t *testing.T) {
 	other := write(t, filepath.Join(dir, "other\n.png"), "other")
 	path := filepath.Join(dir, "stores.png")
 	for i := range 3 * maxVersions {
-		testenv.Must(t, Record(path, sumOf("an interrupted write")))
+		testenv.Must(t, Record(path, sumOf(path, "an interrupted write")))
 		if got := write(t, path, fmt.Sprint(i)); got != path {
 			t.Fatalf("version %d went to %s", i, got)
 		}
@@ -116,7 +116,7 @@ func TestEveryEditedVersionIsKept(t *testing.T) {
 func TestAUsersFileIsNotUsedAsTheManifest(t *testing.T) {
 	dir := t.TempDir()
 	testenv.Must(t, os.WriteFile(filepath.Join(dir, Manifest), []byte("mine"), 0o600))
-	err := Record(filepath.Join(dir, "stores.png"), sumOf(""))
+	err := Record(filepath.Join(dir, "stores.png"), sumOf("stores.png", ""))
 	if err == nil {
 		t.Error("the user's file was changed")
 	}
@@ -189,5 +189,15 @@ func TestAnAuthorsSlidesAreKnownWhileTheyExist(t *testing.T) {
 	testenv.Must(t, os.Remove(path))
 	if HasAuthoredFiles(dir) {
 		t.Error("a removed file counts")
+	}
+}
+
+func TestATextWithCarriageReturnsIsReplacedLikeAnyOther(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "index.html")
+	write(t, path, "a\r\n")
+	claim, err := Prepare(path, sumOf(path, "b\r\n"))
+	testenv.Must(t, err)
+	if want := (Claim{Path: path}); claim != want {
+		t.Errorf("got %+v, want %+v", claim, want)
 	}
 }
