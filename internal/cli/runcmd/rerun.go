@@ -151,7 +151,7 @@ func (f *runFlags) rerunSpec(origin *runner.Origin, flags *pflag.FlagSet) (exper
 	}
 	spec.TrimFairChoice()
 	if spec.Repeat == 0 && origin.Repeats > 1 && spec.Budget == 0 && spec.LacksRivals() {
-		spec.Repeat = origin.Repeats // it has no headline to decide, and one run would allow no verdict beside the others
+		spec.Repeat = repeatsBeside(origin, spec.RerunOf.AddsStores) // one run would allow no verdict beside the others
 	}
 	_, err = experiment.NewPlan(spec.Adapt()) // [runner.Runner.Prepare] reports the errors that remain
 	spec, _ = spec.Unpair(err)

@@ -209,7 +209,8 @@ func TestARerunKeepsABudgetFlagOnlyForAComparison(t *testing.T) {
 		repeat int
 		budget time.Duration
 	}{
-		"--store nats":            {3, 0},
+		"--store nats":            {6, 0}, // three runs would allow no verdict
+		"--store etcd":            {3, 0},
 		"--store nats --repeat 8": {8, 0},
 		"--store nats,etcd":       {10, 70 * time.Second},
 		"--repeat 8":              {8, 70 * time.Second},
@@ -256,9 +257,10 @@ func TestARerunForeseesThatAnAddedStoreGetsNoVerdict(t *testing.T) {
 		args    string
 		command string
 	}{
-		"three rounds":   {decided, "--store nats", "benchctl rerun 1 consul etcd nats"},
-		"nine repeats":   {decided, "--store nats --repeat 9 --seed 2", "benchctl rerun 1 consul etcd nats --seed 2"},
-		"thirty repeats": {decided, "--store nats --repeat 30", ""},
+		"the default":    {decided, "--store nats", ""},
+		"two rounds":     {comparedOrigin(t, 2), "--store nats", "benchctl rerun 1 consul etcd nats"},
+		"three repeats":  {decided, "--store nats --repeat 3 --seed 2", "benchctl rerun 1 consul etcd nats --seed 2"},
+		"nine repeats":   {decided, "--store nats --repeat 9", ""},
 		"together":       {decided, "--store nats,etcd,consul", ""},
 		"no new store":   {decided, "--store etcd", ""},
 		"a single run":   {comparedOrigin(t, 1, "--repeat", "1"), "--store nats", "benchctl rerun 1 consul etcd nats --repeat 6"},

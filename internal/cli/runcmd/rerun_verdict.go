@@ -39,28 +39,26 @@ func warnOfNoVerdict(origin *runner.Origin, spec experiment.Spec, flags *pflag.F
 	if spec.Repeat > 0 && spec.Budget == 0 {
 		repeats = spec.Repeat
 	}
-	if difference.CanJudgeApart(origin.Repeats, repeats, levelBeside(origin.Plan, len(earlier), len(all))) {
+	if difference.CanJudgeApart(origin.Repeats, repeats) {
 		return nil
 	}
 	command := jointCommand(origin, all, flags)
 	if budget := origin.Plan.Budget; origin.Plan.HasBudgetOfFlag() {
 		command = nextcommand.WithBudget(command, design.BudgetFor(budget*time.Duration(len(all))/time.Duration(len(earlier))))
 	}
-	return []string{fmt.Sprintf("expect no verdict against experiment %d: runs of different experiments are not paired, and %s against its %d cannot give one. "+
-		"For a verdict, measure the stores together: %s",
+	return []string{fmt.Sprintf("expect no verdict against experiment %d: runs of different experiments are not paired, "+
+		"and %s against its %d cannot give one. For a verdict, measure the stores together: %s",
 		origin.ID, format.Count(repeats, "repeat"), origin.Repeats, nextcommand.OnArchive(command, archive))}
 }
 
-// levelBeside estimates the significance level at which an added store is tested against the stores of a plan.
-func levelBeside(plan *experiment.Plan, earlier, stores int) float64 {
-	if plan.Budget == 0 || earlier < 2 {
-		return 1 - stats.Confidence
+// repeatsBeside returns the repeats of a rerun that has no headline to decide. They are those of its origin, unless only
+// more allow a verdict on an added store.
+func repeatsBeside(origin *runner.Origin, addsStores bool) int {
+	n := origin.Repeats
+	if addsStores && !difference.CanJudgeApart(n, n) && difference.CanJudgeApart(n, stats.Enough) {
+		return stats.Enough
 	}
-	first := plan.Runs[0]
-	pairs := stores * (stores - 1) / 2
-	tests := pairs * difference.TestsPerPair(first.Definition, first.Load, first.Threads)
-	looks := repeatsOf(plan) - design.FewestRounds(plan.Paired) + 1
-	return difference.LevelBesideHeadline(tests, looks)
+	return n
 }
 
 // jointCommand returns the rerun that measures all stores in one experiment, with enough repeats.

@@ -182,16 +182,6 @@ func judgeLeaders(main, others []Compared) {
 	judgeTogether(others, share*comparison.Significance, stats.Hochberg)
 }
 
-// LevelBesideHeadline returns the level at which [judgeLeaders] tests a pair of the main setup that shares no rounds.
-func LevelBesideHeadline(tests, looks int) float64 {
-	return headlineShare * comparison.Significance / float64(max(looks, 1)*max(tests, 1))
-}
-
-// CanJudgeApart reports whether two sides that share no rounds have enough runs to differ at a significance level.
-func CanJudgeApart(a, b int, level float64) bool {
-	return stats.Difference{A: a, B: b}.At(level).Enough
-}
-
 // maxLooks returns the largest number of looks that any of the cells with round ratios allows for, and at least 1.
 func maxLooks(cells []Compared) int {
 	looks := 1

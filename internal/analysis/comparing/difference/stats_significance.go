@@ -132,18 +132,19 @@ func judgeUngated(cells []Compared) {
 
 // spansExperiments reports whether no experiment has measured both sides of the cell.
 func (c Compared) spansExperiments() bool {
-	experimentsOf := func(side int) (ids []int64) {
-		for _, r := range c.RowsOf(side) {
-			if r.ComparedRun != nil && !slices.Contains(ids, r.Experiment) {
-				ids = append(ids, r.Experiment)
-			}
+	own := map[int64]bool{}
+	for _, r := range c.RowsOf(c.Side) {
+		if r.ComparedRun != nil {
+			own[r.Experiment] = true
 		}
-		return ids
 	}
-	own := experimentsOf(c.Side)
-	others := experimentsOf(c.Versus)
-	isShared := func(id int64) bool { return slices.Contains(others, id) }
-	return own != nil && others != nil && !slices.ContainsFunc(own, isShared)
+	others := moreslices.Filter(c.RowsOf(c.Versus), func(r *comparison.Row) bool { return r.ComparedRun != nil })
+	return len(own) > 0 && len(others) > 0 && !slices.ContainsFunc(others, func(r *comparison.Row) bool { return own[r.Experiment] })
+}
+
+// CanJudgeApart reports whether two sides from separate experiments have enough runs to differ significantly.
+func CanJudgeApart(a, b int) bool {
+	return stats.Difference{A: a, B: b}.At(comparison.Significance).Enough
 }
 
 // judgeByRole judges the primary results and the others as two families.
