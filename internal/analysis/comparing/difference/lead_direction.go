@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 )
 
-// followValues lets only a significant difference point against the values of its sides. The effect comes from single
+// followValues lets only a verdict point against the values of its sides. The effect comes from single
 // runs, so one disturbed run can reverse it. The ratio of the values then takes its place, and the interval grows to
 // contain it. The cells must have been judged, and none may have a threshold.
 func followValues(cells []Compared) {
@@ -18,8 +18,8 @@ func followValues(cells []Compared) {
 		if !opposed || c.differs() || c.Absolute != nil { // a difference of fractions is that of their medians already
 			continue
 		}
-		if c.Outcome == finding.Equivalent { // the test has ruled out a larger change
-			measured = min(max(measured, -c.Of.Margin), c.Of.Margin)
+		if c.Outcome == finding.Equivalent && math.Abs(measured) > c.Of.Margin { // the test has ruled out such a change
+			continue
 		}
 		d.Effect = measured
 		d.Low, d.High = min(d.Low, measured), max(d.High, measured)

@@ -46,7 +46,7 @@ func TestADisturbedRunReversesOnlyTheChangeOfAGate(t *testing.T) {
 	}
 }
 
-func TestOnlyASignificantLeadContradictsTheValues(t *testing.T) {
+func TestOnlyAVerdictContradictsTheValues(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 8))
 	for trial := range 40 {
 		d := comparisontest.DifferencesBy(t, generated(random), "store")[0]
@@ -55,8 +55,9 @@ func TestOnlyASignificantLeadContradictsTheValues(t *testing.T) {
 			pairs = append(pairs, difference.PairsOf(d.BySetup.Setups[i].Results)...)
 		}
 		for _, c := range pairs {
-			change := c.Row.Cells[c.Side].Estimate.Value - c.Row.Cells[c.Versus].Estimate.Value
-			contradicts := c.Outcome != finding.Differs && change*c.Difference.Effect < 0
+			change := c.Row.Cells[c.Side].Estimate.Value/c.Row.Cells[c.Versus].Estimate.Value - 1
+			ruledOut := c.Outcome == finding.Differs || c.Outcome == finding.Equivalent && max(change, -change) > d.Margin
+			contradicts := !ruledOut && change*c.Difference.Effect < 0
 			exceedsMargin := c.Outcome == finding.Equivalent && max(-c.Difference.Low, c.Difference.High) > d.Margin
 			if contradicts || exceedsMargin {
 				t.Errorf("trial %d, %s: the values differ by %v: %+v, %+v", trial, c.Table.Name, change, c.Cell, c.Difference)
