@@ -47,6 +47,7 @@ var withFiles = map[string]cobra.ShellCompDirective{
 	"--archive":                            cobra.ShellCompDirectiveFilterFileExt, "--baseline": cobra.ShellCompDirectiveFilterFileExt, "--plot": cobra.ShellCompDirectiveFilterFileExt, "--data-dir": cobra.ShellCompDirectiveFilterDirs, "--kube-patch": cobra.ShellCompDirectiveFilterFileExt,
 	"benchctl plot --output": cobra.ShellCompDirectiveFilterFileExt, "benchctl plot --from": cobra.ShellCompDirectiveFilterFileExt, "benchctl report --output": cobra.ShellCompDirectiveFilterDirs,
 	"benchctl man --output": cobra.ShellCompDirectiveFilterDirs, "benchctl profile --output": cobra.ShellCompDirectiveFilterDirs, "benchctl plugin check --output": cobra.ShellCompDirectiveFilterDirs,
+	"benchctl report --from":           cobra.ShellCompDirectiveFilterFileExt,
 	"benchctl plugin install ARGUMENT": cobra.ShellCompDirectiveDefault,
 	"benchctl export --output":         cobra.ShellCompDirectiveDefault, "benchctl import ARGUMENT": cobra.ShellCompDirectiveDefault, "benchctl import ARGUMENT ARGUMENT": cobra.ShellCompDirectiveDefault,
 	"benchctl archive merge ARGUMENT": cobra.ShellCompDirectiveFilterFileExt, "benchctl archive merge ARGUMENT ARGUMENT": cobra.ShellCompDirectiveFilterFileExt,
@@ -179,5 +180,14 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 	}
 	if _, directive := completed(t, archive, "run", "./mi"); directive != cobra.ShellCompDirectiveFilterFileExt {
 		t.Errorf("a workload's file: directive %d", directive)
+	}
+}
+
+func TestFromCompletesTheFilesOfItsCommand(t *testing.T) {
+	for command, want := range map[string][]string{"report": {"md"}, "plot": {"svg", "png", "pdf"}} {
+		got, _ := completed(t, "none.db", command, "--from", "")
+		if !slices.Equal(got, want) {
+			t.Errorf("%s --from completes %q, want %q", command, got, want)
+		}
 	}
 }

@@ -41,7 +41,7 @@ func TestInputBeyondEachLimitIsRejected(t *testing.T) {
 		t.Run(l.Name, func(t *testing.T) {
 			dir := t.TempDir()
 			s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "ADDRESS="+listener.Addr().String())}
-			_, stderr, code, err := s.Run(fmt.Sprintf("sh '%s' '%s' %d", script, l.Name, l.Max+1))
+			_, stderr, code, err := s.Run(fmt.Sprintf("sh '%s' %q %d", script, l.Name, l.Max+1))
 			maximum := regexp.MustCompile(fmt.Sprintf(`^benchctl: .*[ (](%d|%s)([^\d,]|, ).*\n?$`, l.Max, l))
 			if err != nil || code == cmdenv.ExitDone || len(stderr) > 250 || !maximum.MatchString(stderr) {
 				t.Errorf("exit code %d, %v, want one short line with %s:\n%.500s", code, err, l, stderr)

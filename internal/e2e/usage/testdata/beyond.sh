@@ -72,6 +72,13 @@ case $1 in
 "number of selection keys") archive && benchctl runs "$(repeat "$n" 'label.k%d:x ')" ;;
 "SQL value size") archive && benchctl sql "select zeroblob($n)" ;;
 "chart width or height") archive && benchctl plot throughput --size "${n}x500" -o d.svg ;;
+"review file size") repeat "$n" x >r.md && benchctl report --from r.md ;;
+"number of a review's sections") repeat "$n" '# S%d\n' >r.md && benchctl report --from r.md ;;
+"number of a section's rows or items") { printf '# S\n\n' && repeat "$n" '- %d\n'; } >r.md && benchctl report --from r.md ;;
+"number of a picture's pixels") # the header of a JPEG with 8,000 by 8,000 pixels
+	printf '\377\330\377\340\0\20JFIF\0\1\1\0\0\1\0\1\0\0\377\300\0\13\10\37\100\37\100\1\1\21\0' >p.jpg &&
+		printf '# S\n\n![p](p.jpg)\n' >r.md && benchctl report --from r.md
+	;;
 "import size") yes s,get,5 | head -c "$n" >in.csv && benchctl import in.csv ;;
 "number of imported lines") { echo store,op,throughput && repeat "$n" 's,get,%d\n'; } >in.csv && benchctl import in.csv ;;
 "number of imported cells")
