@@ -148,7 +148,8 @@ func (e *experiments) check(ctx context.Context, s step) error {
 func (e *experiments) measure(ctx context.Context, s step) (*measurement, error) {
 	running, stop := context.WithCancel(ctx)
 	defer stop()
-	r, watcher := e.runner, &failureWatcher{Observer: runner.Silent(), stop: stop, failed: map[string]int{}, complete: map[string]bool{}}
+	r := e.runner
+	watcher := &failureWatcher{Observer: runner.Silent(), stop: stop, failed: map[string]int{}, complete: map[string]bool{}}
 	r.Observe = func(ctx context.Context, job *runner.Job) (_ executor.Observer, err error) {
 		if e.runner.Observe != nil {
 			watcher.Observer, err = e.runner.Observe(ctx, job)
