@@ -23,18 +23,31 @@ const (
 // rate until the target is missed. It then bisects, on a logarithmic scale, between the
 // highest rate that met the target and the lowest that missed it.
 type search struct {
-	phase     load.Phase
-	kept      float64 // highest rate that met the target; 0 if none did
-	broken    float64 // lowest rate that missed the target; 0 if none did
+	phase  load.Phase
+	kept   float64 // highest rate that met the target; 0 if none did
+	broken float64 // lowest rate that missed the target; 0 if none did
+	few    bool    // some rate had too few samples for the target's percentile
+
+	// Each must meet the target alone, so that quick unlocks or many watch events do not hide slow or failed requests.
+	requests, ends, events *trialSamples
+}
+
+// trialSamples summarizes one kind of sample at the current rate.
+type trialSamples struct {
+	name      string
 	latencies *hdrhistogram.Histogram
-	ends      *hdrhistogram.Histogram // operations that end another are judged apart, so that quick unlocks do not hide slow locks
-	succeeded int64                   // without the operations that end another
+	succeeded int64
 	failed    int64
-	few       bool // some rate had too few samples for the target's percentile
 }
 
 func newSearch(phase load.Phase) *search {
-	return &search{phase: phase, latencies: hdrhistogram.New(1, int64(hour), 3), ends: hdrhistogram.New(1, int64(hour), 3)}
+	s := &search{phase: phase}
+	s.begin()
+	return s
+}
+
+func newTrialSamples(name string) *trialSamples {
+	return &trialSamples{name: name, latencies: hdrhistogram.New(1, int64(hour), 3)}
 }
 
 const hour = 3600e9
@@ -57,10 +70,19 @@ func (s *search) next() (rate float64, ok bool) {
 
 // begin discards the results of the previous stage.
 func (s *search) begin() {
-	s.latencies.Reset()
-	s.ends.Reset()
-	s.succeeded = 0
-	s.failed = 0
+	s.requests = newTrialSamples("operations")
+	s.ends = newTrialSamples("releases")
+	s.events = newTrialSamples(sample.OpWatch.Plural())
+}
+
+func (s *search) samplesOf(op sample.Op) *trialSamples {
+	switch {
+	case op.InTotal():
+		return s.requests
+	case op.Ends():
+		return s.ends
+	}
+	return s.events
 }
 
 // observe records samples of the current rate. A timeout is too slow for the target, and so is any other
@@ -68,49 +90,54 @@ func (s *search) begin() {
 func (s *search) observe(samples []sample.Sample) {
 	limit := int64(s.phase.Until.Below)
 	for i := range samples {
+		into := s.samplesOf(samples[i].Op)
 		latency := samples[i].End() - samples[i].Intended
 		switch status := samples[i].Status; {
-		case status == sample.OK && samples[i].Op.Ends():
 		case status == sample.OK:
-			s.succeeded++
+			into.succeeded++
 		case status == sample.Timeout, latency >= limit:
-			s.failed++
+			into.failed++
 			latency = max(latency, limit)
 		default:
-			s.failed++
+			into.failed++
 			continue
 		}
-		into := s.latencies
-		if samples[i].Op.Ends() {
-			into = s.ends
-		}
-		_ = into.RecordValue(min(latency, int64(hour))) // clamped to the histogram's range
+		_ = into.latencies.RecordValue(min(latency, int64(hour))) // clamped to the histogram's range
 	}
+}
+
+func (t *trialSamples) failsTooOften(unstarted int64) bool {
+	return t.failed+unstarted > int64(searchFailing*float64(t.succeeded+t.failed+unstarted))
+}
+
+// meets reports whether the samples of the current rate meet the target, with an explanation.
+func (s *search) meets(unstarted int64) (bool, string) {
+	if r := s.requests; r.succeeded == 0 || r.failsTooOften(unstarted) {
+		return false, fmt.Sprintf("%d %s succeeded, %d failed and %d were not started", r.succeeded, r.name, r.failed, unstarted)
+	}
+	value := s.value(s.requests.latencies)
+	for _, t := range []*trialSamples{s.ends, s.events} {
+		if t.failsTooOften(0) {
+			return false, fmt.Sprintf("%d %s succeeded and %d failed", t.succeeded, t.name, t.failed)
+		}
+		if t.latencies.TotalCount() > 0 {
+			value = max(value, s.value(t.latencies))
+		}
+	}
+	return value < int64(s.phase.Until.Below), fmt.Sprintf("%s %.4g ms", s.phase.Until.Of, float64(value)/1e6)
 }
 
 // end reports whether the current rate met the target, with an explanation.
 func (s *search) end(rate float64, unstarted int64) (kept bool, why string) {
-	succeeded := s.succeeded
-	if s.failed+unstarted > int64(searchFailing*float64(succeeded+s.failed+unstarted)) || succeeded == 0 {
-		why = fmt.Sprintf("%d operations succeeded, %d failed and %d were not started: target missed", succeeded, s.failed, unstarted)
-	} else {
-		value := s.value(s.latencies)
-		if s.ends.TotalCount() > 0 {
-			value = max(value, s.value(s.ends))
-		}
-		kept = value < int64(s.phase.Until.Below)
-		outcome := "target missed"
-		if kept {
-			outcome = "target met"
-		}
-		why = fmt.Sprintf("%s %.4g ms: %s", s.phase.Until.Of, float64(value)/1e6, outcome)
-	}
+	kept, why = s.meets(unstarted)
+	outcome := "target missed"
 	if kept {
+		outcome = "target met"
 		s.kept = max(s.kept, rate)
 	} else if s.broken == 0 || rate < s.broken {
 		s.broken = rate
 	}
-	return kept, fmt.Sprintf("%.6g arrivals per second: %s", rate, why)
+	return kept, fmt.Sprintf("%.6g arrivals per second: %s: %s", rate, why, outcome)
 }
 
 // percentiles lists the percentiles that a latency target may use.

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -77,6 +78,34 @@ func TestSearchJudgesLocksAndUnlocksApart(t *testing.T) {
 		}
 		if kept, why := s.end(100, 0); kept != c.want {
 			t.Errorf("%+v: %s", c, why)
+		}
+	}
+}
+
+// A write has 200 watchers here, so pooled samples would hide 200 of 1,000 bad writes.
+func TestSearchJudgesRequestsAndWatchEventsApart(t *testing.T) {
+	const writes, watchers = 1000, 200
+	good := sample.Sample{Latency: int64(time.Millisecond)}
+	slow := sample.Sample{Latency: int64(8 * time.Millisecond)}
+	failed := sample.Sample{Latency: int64(time.Millisecond), Status: sample.Unavailable}
+	for _, badOp := range []sample.Op{sample.OpSet, sample.OpWatch} {
+		for _, bad := range []sample.Sample{slow, failed} {
+			for badWrites, want := range map[int]bool{0: true, 5: true, 15: false, 200: false} {
+				s := newSearch(load.Phase{Rate: 100, RateTo: 200, Until: &load.Bound{Of: "p99", Below: 5 * time.Millisecond}})
+				for i := range writes {
+					for op, count := range map[sample.Op]int{sample.OpSet: 1, sample.OpWatch: watchers} {
+						one := good
+						if op == badOp && i < badWrites {
+							one = bad
+						}
+						one.Op = op
+						s.observe(slices.Repeat([]sample.Sample{one}, count))
+					}
+				}
+				if kept, why := s.end(100, 0); kept != want {
+					t.Errorf("%s is %+v for %d writes: %s", badOp, bad, badWrites, why)
+				}
+			}
 		}
 	}
 }
