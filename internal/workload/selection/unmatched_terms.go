@@ -55,12 +55,11 @@ func (e *Expression) Seen() *Seen {
 // in order.
 func (s *Seen) Add(values []string) {
 	for i, c := range s.choices {
-		var value strings.Builder
-		value.WriteString(values[c.keys[0]])
-		for _, key := range c.keys[1:] {
-			value.WriteString(versionSign + values[key])
+		value := values[c.keys[0]]
+		if len(c.keys) > 1 { // a workload and its version
+			value += versionSign + values[c.keys[1]]
 		}
-		s.note(i, value.String())
+		s.note(i, value)
 		for _, key := range c.otherKeys {
 			s.note(i, values[key])
 		}
