@@ -31,7 +31,7 @@ func TestOnlyChangedTestsAreRepeated(t *testing.T) {
 		moved   = `func TestMoved(t *testing.T) { t.Fail() }`
 	)
 	must(os.MkdirAll(scriptPackage+"/testdata", 0o700))
-	write("../../go.mod", "module example.test")
+	must(os.WriteFile("go.mod", []byte("module example.test\n"), 0o600))
 	write("a_test.go", header, scripts, moved, `func TestEdited(*testing.T) {}`, `func TestDeleted(*testing.T) {}`)
 	write("testdata/edited.txtar", "exec true")
 	write("testdata/slow.txtar", "exec true")

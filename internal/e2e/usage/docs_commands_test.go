@@ -206,6 +206,7 @@ var (
 	readersCluster = regexp.MustCompile(`--endpoints (\S*\.example\b|([\w/]+=)?https://127\.0\.0\.1:)`)
 	checks         = regexp.MustCompile(`benchctl plugin check (.*)`)
 	runs           = regexp.MustCompile(`benchctl run\b`)
+	rerunsEtcd     = regexp.MustCompile(`rerun \d+ (--option etcd\.binary=)`)
 	unjudgedGate   = regexp.MustCompile(`cannot be judged|too few results|cannot pass: not judged: `)
 )
 
@@ -240,6 +241,9 @@ func try(t *testing.T, s clitest.Shell, line string) {
 	case strings.Contains(line, "benchctl profile"):
 		s.Must(t, "benchctl run --store etcd --nodes 1 --profile cpu,heap --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 50ms --warmup 20ms --archive profiled.db")
 		s.Must(t, line+" --archive profiled.db")
+	case rerunsEtcd.MatchString(line): // needs an experiment on etcd, and the other binary is a placeholder
+		s.Must(t, "benchctl run --store etcd --nodes 1 --duration 50ms --warmup 20ms --archive rerun.db")
+		s.Must(t, rerunsEtcd.ReplaceAllString(line, "rerun last $1")+" --dry-run --archive rerun.db")
 	case strings.Contains(line, "plot grid"): // needs a sweep over two parameters
 		if _, err := os.Stat(filepath.Join(s.Dir, "grid.db")); err != nil {
 			s.Must(t, "benchctl run read-write --store etcd,memory --nodes 1 --threads 1 --param reads=20,80 --param size=10,100 --param keys=10"+
