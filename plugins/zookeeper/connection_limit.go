@@ -43,15 +43,15 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 
 // checkRefusal reports a new connection that an existing server has closed because of its limit. A server also closes
 // that of a client that has seen newer data, but it then answers srvr.
-func (s *session) checkRefusal(address string, err error) {
-	if !s.store.setup.External || !s.store.servers.Refused(address, err) {
+func (s *store) checkRefusal(ctx context.Context, address string, err error) {
+	if !s.setup.External || !s.servers.Refused(address, err) {
 		return
 	}
-	ctx, cancel := context.WithTimeout(s.life, minAttempt)
+	ctx, cancel := context.WithTimeout(ctx, minAttempt)
 	defer cancel()
-	status, err := srvr(ctx, address, s.store.tls)
+	status, err := srvr(ctx, address, s.tls)
 	if status == "" && connlimit.HungUp(err) {
-		s.store.Tell(driver.SessionRefused, address, limitSetting)
+		s.Tell(driver.SessionRefused, address, limitSetting)
 	}
 }
 

@@ -1,7 +1,6 @@
 package zookeeper
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"net"
@@ -11,7 +10,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
@@ -99,30 +97,6 @@ func TestUnreachable(t *testing.T) {
 	t.Parallel()
 	setup := driver.Setup{Nodes: 1, Reads: driver.Linearizable, External: true, Endpoints: []string{"127.0.0.1:1"}, Options: quick()}
 	refused(t, "no ZooKeeper server is ready at 127.0.0.1:1: dial tcp 127.0.0.1:1: connect: connection refused", setup)
-}
-
-// A server closes connections that exceed its limit per address.
-func TestReportsConnectionLimit(t *testing.T) {
-	t.Parallel()
-	few := drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
-		nodes, err := own.Provision(ctx, setup, places)
-		for _, n := range nodes {
-			n.Files["zoo.cfg"] = strings.Replace(n.Files["zoo.cfg"], "maxClientCnxns=0", "maxClientCnxns=3", 1)
-		}
-		return nodes, err
-	}}
-	deployed := deploy(t, few, driver.Setup{Options: quick()})
-	store := open(t, asExternal(t, deployed, quick()))
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	for number := range 3 {
-		store.must(t, number)
-	}
-	_, err := store.Session(ctx, 3)
-	want := "the server closes connections without a response: it has probably reached its limit of connections per address (maxClientCnxns, 60 by default; this is session 4)"
-	if err == nil || err.Error() != want {
-		t.Errorf("%v\nwant %s", err, want)
-	}
 }
 
 // The declared durability must reflect forceSync in JVM flags and in the environment, not

@@ -1,6 +1,7 @@
 package zookeeper
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -96,7 +97,17 @@ func command(ctx context.Context, admin, name string) (map[string]string, error)
 	return m, nil
 }
 
+// ask sends a four-letter command on a new connection. ZooKeeper admits a burst of sessions beyond its limit of
+// connections, so this connection can be the first one that it refuses.
 func (s *store) ask(ctx context.Context, endpoint, word string) (string, error) {
+	resp, err := s.exchange(ctx, endpoint, word)
+	if resp == "" {
+		s.checkRefusal(ctx, endpoint, cmp.Or(err, io.EOF))
+	}
+	return resp, err
+}
+
+func (s *store) exchange(ctx context.Context, endpoint, word string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
 	conn, err := rawsocket.Dial(ctx, endpoint, 0, s.tls)

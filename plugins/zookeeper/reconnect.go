@@ -122,7 +122,7 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 	if timedOut(err) {
 		s.suspect(address)
 	}
-	s.checkRefusal(address, err) // with TLS, the handshake fails
+	s.store.checkRefusal(s.life, address, err) // with TLS, the handshake fails
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.dialed = explainTLS(err)
@@ -138,7 +138,7 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 		if s.online.Swap(false) {
 			s.noteDropped(address, err)
 		} else {
-			s.checkRefusal(address, err)
+			s.store.checkRefusal(s.life, address, err)
 		}
 		s.readEnded(err)
 		if timedOut(err) {
