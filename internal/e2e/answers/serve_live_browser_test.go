@@ -179,13 +179,19 @@ func TestLiveKeepsFailuresAndShowsItsAgeInABrowser(t *testing.T) {
 	ctx := browser(t)
 	file, address := filepath.Join(t.TempDir(), "a.db"), freeAddress(t)
 	s := clitest.Start(t, file, "run", "latency-at-rate", "--store", "etcd", "--nodes", "1", "--threads", "4", "--param", "rate=40", "--param", "keys=10",
-		"--warmup", "10ms", "--duration", "4m", "--timeout", "300ms", "--fault", "pause:1@1s+1s", "--serve="+address)
+		"--warmup", "10ms", "--duration", "4m", "--timeout", "300ms", "--serve="+address)
 	clitest.Eventually(t, "the server", func() bool { return clitest.Accepts(address) })
 	testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address+"/live")))
 	const failures = `[...document.querySelectorAll(".recent tbody tr")].map(row => row.cells[2].textContent !== "0")`
+	// The table holds only the last seconds, so a slow browser would miss a fault at a fixed time.
+	clitest.Eventually(t, "the first second", func() bool { return len(evaluated[[]bool](ctx, t, failures)) > 0 })
+	node := s.PIDOf(clitest.EtcdSubject.Node)
+	testenv.Suspend(t, node)
+	clitest.Eventually(t, "a second with failures", func() bool { return slices.Contains(evaluated[[]bool](ctx, t, failures), true) })
+	testenv.Must(t, syscall.Kill(node, syscall.SIGCONT))
 	clitest.Eventually(t, "a second without failures, after some", func() bool {
 		failed := evaluated[[]bool](ctx, t, failures)
-		return slices.Contains(failed, true) && !failed[0]
+		return len(failed) > 0 && !failed[0]
 	})
 	if said := evaluated[string](ctx, t, `document.querySelector(".said").textContent`); !regexp.MustCompile(`\d failed`).MatchString(said) {
 		t.Errorf("the page says %q", said)
